@@ -707,6 +707,9 @@ components:
             - audit-concern-updated
             - draft-circulated
             - draft-commented
+            - fact-check-proposed
+            - fact-check-declined
+            - draft-sent-to-agency
             - comment-answered
             - report-redirected
             - report-text-checked

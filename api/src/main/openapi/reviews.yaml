@@ -731,6 +731,18 @@ components:
       x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$CirculationResponse
       properties:
         awaited: { description: "The members who have yet to reply. Only for the author and the business unit." }
+    FactCheck:
+      x-record: org.candour.api.reviews.documents.FactCheckResponse
+      description: The drafts that were sent to agencies to check their facts. An agency sees only its own.
+      properties:
+        agencies: { description: "Those to which the caller can send the latest version, or propose to." }
+        declined: { description: "Why the business unit did not send the last proposal." }
+    FactCheckProposal:
+      x-record: org.candour.api.reviews.documents.FactCheckResponse$ProposalResponse
+    AgencyFactCheck:
+      x-record: org.candour.api.reviews.documents.FactCheckResponse$CheckResponse
+      properties:
+        open: { description: "Whether the agency can still read that version and comment on it." }
     DraftComment:
       x-record: org.candour.api.reviews.documents.ReviewDocumentsResponse$CommentResponse
       properties:
@@ -742,10 +754,12 @@ components:
       required: [do]
       additionalProperties: false
       properties:
-        do: { type: string, enum: [circulate-draft, comment-on-draft, no-comments, answer-comment] }
-        version: { type: integer, description: "Required except for `answer-comment`." }
+        do: { type: string, enum: [circulate-draft, comment-on-draft, no-comments, answer-comment, propose-fact-check, send-fact-check, decline-fact-check] }
+        version: { type: integer, description: "Required except for `answer-comment` and `decline-fact-check`." }
         bodies: { type: array, items: { type: string }, description: "For `circulate-draft`." }
-        closes: { type: string, format: date, description: "For `circulate-draft`: the last day for comments." }
+        closes: { type: string, format: date, description: "The last day for comments." }
+        agencies: { type: array, items: { type: string }, description: "For `propose-fact-check`, and for the business unit's `send-fact-check`." }
+        reason: { type: string, maxLength: 20000, description: "Required for `decline-fact-check`." }
         message: { type: string, maxLength: 20000 }
         agency: { type: string, description: "The agency for which the business unit records a reply." }
         where: { type: string, maxLength: 200, description: "The page or paragraph." }

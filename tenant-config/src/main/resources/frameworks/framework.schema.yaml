@@ -84,7 +84,7 @@ x-key-groups:
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
   # The same for every release so far. A word that a policy may also use as an id follows its parent and a full stop.
-  unreleased: [called, decided as, report.summary]
+  unreleased: [called, decided as, report.summary, comments from.each involved agency]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -1004,9 +1004,10 @@ $defs:
         $ref: '#/$defs/texts'
         examples: ['[records-reviewed, people-interviewed]']
       comments from:
-        title: Which groups can be asked to comment on a draft?
-        x-names: [bodies]
-        description: 'For a document: the bodies to which its author or the business unit can send a draft for comment.'
+        title: Who can be asked to comment on a draft?
+        x-names: [bodies, each]
+        description: 'For a document: the bodies to which its author or the business unit can send a draft for comment. With
+          “each involved agency”, the business unit can also send it to agencies, to check its facts.'
         $ref: '#/$defs/texts'
         examples: ['[review-panel]']
       unless answered:

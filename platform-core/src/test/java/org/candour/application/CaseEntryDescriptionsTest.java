@@ -241,6 +241,9 @@ class CaseEntryDescriptionsTest {
       138 Action proposed | Northshire Police, due 1 April 2026.
       139 Proposal removed
       140 Proposal adopted as action 2
+      141 Fact check of version 2 of a document requested | To be sent to Police.
+      142 Fact check of a document declined
+      143 Version 2 of a document sent to Police | Comments are due by 1 April 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -461,7 +464,10 @@ class CaseEntryDescriptionsTest {
             LocalDate.of(2026, 4, 1),
             Map.of()),
         new ProposalEvent.ProposalRemoved("proposal-1", "review-1"),
-        new ProposalEvent.ProposalAdopted("proposal-2", "review-1", "action-2"));
+        new ProposalEvent.ProposalAdopted("proposal-2", "review-1", "action-2"),
+        new CommentEvent.FactCheckProposed("r1", "report", 2, Set.of("police"), DAY, Map.of()),
+        new CommentEvent.FactCheckDeclined("r1", "report", Map.of()),
+        new CommentEvent.DraftSentToAgency("r1", "report", 2, "police", DAY, Map.of()));
   }
 
   private static Sitting sitting() {

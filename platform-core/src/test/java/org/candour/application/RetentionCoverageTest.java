@@ -39,6 +39,7 @@ class RetentionCoverageTest {
       QuestionAsked QuestionReplied SubjectRecorded ReviewEndedEarly DelayStarted DelayReviewed
       ReturnClosed ReturnUploaded MoreTimeRequested ColleagueProposed ReturnProposalAnswered
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
+      DraftSentToAgency FactCheckDeclined FactCheckProposed
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
             AuditConcernUpdated ActionProposed RecommendationProposed
 

@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
@@ -13,6 +14,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.tasks.FactCheckTasks;
 
 /** Attaches a review's documents, and comments on their drafts. */
 record DocumentWork(Visit visit) {
@@ -82,10 +84,49 @@ record DocumentWork(Visit visit) {
               visit.today().plusDays(5),
               ""));
     }
+    if (!view.factCheck().agencies().isEmpty()) {
+      execute(
+          new CommentCommand.ProposeFactCheck(
+              view.review(),
+              document.id(),
+              view.latest().orElseThrow().version().number(),
+              view.factCheck().agencies().subList(0, 1),
+              visit.today().plusDays(5),
+              ""));
+    }
+  }
+
+  String confirmFactCheck() {
+    DocumentView view = view(FactCheckTasks.documentOf(visit.task()));
+    List<String> agencies =
+        view.factCheck().proposed().orElseThrow().event().agencies().stream()
+            .filter(view.factCheck().agencies()::contains)
+            .toList();
+    if (agencies.isEmpty() || visit.dice().oneIn(4)) {
+      execute(
+          new CommentCommand.DeclineFactCheck(view.review(), view.document().id(), Answers.TEXT));
+      return "declined";
+    }
+    execute(
+        new CommentCommand.SendFactCheck(
+            view.review(),
+            view.document().id(),
+            view.latest().orElseThrow().version().number(),
+            agencies,
+            visit.today().plusDays(5),
+            ""));
+    return "sent";
+  }
+
+  String checkFacts() {
+    return comment(view(FactCheckTasks.documentOf(visit.task())));
   }
 
   String comment() {
-    DocumentView view = view(visit.task().step());
+    return comment(view(visit.task().step()));
+  }
+
+  private String comment(DocumentView view) {
     boolean nothing = visit.dice().oneIn(2);
     Attempts.firstAccepted(
         view.toCommentOn().stream().sorted(Comparator.reverseOrder()).toList(),
@@ -93,7 +134,7 @@ record DocumentWork(Visit visit) {
             execute(
                 new CommentCommand.CommentOnDraft(
                     view.review(),
-                    visit.task().step(),
+                    view.document().id(),
                     version,
                     Optional.empty(),
                     nothing,

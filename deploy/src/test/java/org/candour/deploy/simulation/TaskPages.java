@@ -45,6 +45,8 @@ final class TaskPages {
       case RELEASE -> new PublicationWork(visit).advance();
       case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();
+      case SEND_FACT_CHECK -> new DocumentWork(visit).confirmFactCheck();
+      case CHECK_FACTS -> new DocumentWork(visit).checkFacts();
       case ANSWER_COMMENTS -> new DocumentWork(visit).answerComments();
       case WRITE_SECTION ->
           throw new AssertionError("Only a report on a period has requested sections.");

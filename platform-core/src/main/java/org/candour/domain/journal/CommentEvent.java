@@ -80,4 +80,57 @@ public sealed interface CommentEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
   }
+
+  /**
+   * The author chose agencies to check a version's facts. They see nothing until the business unit
+   * sends it.
+   *
+   * @param closes the last day for comments
+   */
+  @Stored("fact-check-proposed")
+  record FactCheckProposed(
+      String review,
+      String document,
+      int version,
+      Set<String> agencies,
+      LocalDate closes,
+      Map<String, Value> answers)
+      implements CommentEvent {
+    public FactCheckProposed {
+      agencies = Collections.unmodifiableSet(new TreeSet<>(agencies));
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /** The business unit decided not to send what the author proposed. */
+  @Stored("fact-check-declined")
+  record FactCheckDeclined(String review, String document, Map<String, Value> answers)
+      implements CommentEvent {
+    /** The answer key for the reason. */
+    public static final String REASON = "fact-check-reason";
+
+    public FactCheckDeclined {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * A version was sent to an agency to check its facts. Each agency has an entry of its own, so
+   * that none learns which others were asked.
+   *
+   * @param closes the last day for comments
+   */
+  @Stored("draft-sent-to-agency")
+  record DraftSentToAgency(
+      String review,
+      String document,
+      int version,
+      String agency,
+      LocalDate closes,
+      Map<String, Value> answers)
+      implements CommentEvent {
+    public DraftSentToAgency {
+      answers = Map.copyOf(answers);
+    }
+  }
 }

@@ -160,6 +160,9 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(CommentEvent.CommentAnswered.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(CommentEvent.DraftCirculated.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(CommentEvent.DraftCommented.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
+    row(CommentEvent.DraftSentToAgency.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
+    row(CommentEvent.FactCheckDeclined.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
+    row(CommentEvent.FactCheckProposed.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(CommissionEvent.CandidateRecorded.class, COMMISSIONERS, CONFINED, ORIGINAL);
     row(CommissionEvent.CostRecorded.class, COMMISSIONERS, CONFINED, ORIGINAL);
     row(CommissionEvent.ReviewerAppointed.class, COMMISSIONERS, CONFINED, ORIGINAL);

@@ -15,6 +15,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.FactChecks;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.UnknownIds;
@@ -46,6 +47,19 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
       validateCirculation(round, documents, document.get());
     } else if (event instanceof CommentEvent.CommentAnswered answer) {
       validateAnswer(answer, Comments.on(documents, event.document()));
+    } else {
+      if (event instanceof CommentEvent.FactCheckProposed proposed) {
+        validateSending(proposed, proposed.version(), proposed.closes(), documents, document.get());
+      } else if (event instanceof CommentEvent.DraftSentToAgency sent) {
+        validateSending(sent, sent.version(), sent.closes(), documents, document.get());
+      }
+      new FactCheckValidator(
+              context,
+              caseFile,
+              new FactChecks(documents, event.document()),
+              document.get().rules(),
+              result)
+          .validate(event);
     }
   }
 
@@ -55,12 +69,27 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
 
   private void validateCirculation(
       CommentEvent.DraftCirculated round, ReviewDocuments documents, ReviewDocument document) {
+    validateSending(round, round.version(), round.closes(), documents, document);
+    if (round.bodies().isEmpty()) {
+      result.addViolation(Reason.input("bodies", "Select who should comment."));
+    } else if (!document.rules().commentsFrom().containsAll(round.bodies())) {
+      result.addViolation(
+          Reason.input("bodies", "The policy does not allow this draft to be sent to that group."));
+    }
+  }
+
+  private void validateSending(
+      CommentEvent event,
+      int version,
+      LocalDate closes,
+      ReviewDocuments documents,
+      ReviewDocument document) {
     Optional<DocumentVersion> latest = documents.latest(document.id(), Optional.empty());
     if (latest.isEmpty()) {
       result.addViolation(
           Reason.integrity("version", "“" + document.name() + "” has not been attached.")
               .withRemedy("Attach it first."));
-    } else if (latest.get().number() != round.version()) {
+    } else if (latest.get().number() != version) {
       result.addViolation(
           Reason.integrity(
               "version",
@@ -68,35 +97,50 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
                   + latest.get().number()
                   + ", can be sent for comment."));
     }
-    if (round.bodies().isEmpty()) {
-      result.addViolation(Reason.input("bodies", "Select who should comment."));
-    } else if (!document.rules().commentsFrom().containsAll(round.bodies())) {
-      result.addViolation(
-          Reason.input("bodies", "The policy does not allow this draft to be sent to that group."));
-    }
-    if (round.closes().isBefore(context.authority().day())) {
+    if (closes.isBefore(context.authority().day())) {
       result.addViolation(
           Reason.input("closes", "The last day for comments must be today or later."));
     }
     result.addViolation(
-        NarrativeCheck.optional(round.answers(), CommentEvent.DraftCirculated.MESSAGE));
+        NarrativeCheck.optional(event.answers(), CommentEvent.DraftCirculated.MESSAGE));
   }
 
   private void validateComment(
       CommentEvent.DraftCommented comment, ReviewDocuments documents, DocumentRoles roles) {
     Comments comments = Comments.on(documents, comment.document());
-    Optional<LocalDate> closes =
+    FactChecks checks = new FactChecks(documents, comment.document());
+    Optional<FactChecks.Check> check =
+        comment
+            .agency()
+            .filter(agency -> context.isBusinessUnit() || context.worksFor(agency))
+            .flatMap(agency -> checks.find(agency, comment.version()));
+    Optional<LocalDate> asMember =
         comments.rounds().stream()
             .filter(round -> round.event().version() == comment.version())
             .filter(round -> context.isBusinessUnit() || roles.isAsked(person(), round))
             .map(round -> round.event().closes())
             .max(Comparator.naturalOrder());
+    Optional<LocalDate> closes =
+        check.filter(checks::isOpen).map(open -> open.event().closes()).or(() -> asMember);
+    if (closes.isEmpty() && check.isPresent()) {
+      result.addViolation(
+          Reason.integrity("version", checks.whyClosed(comment.version()).orElseThrow())
+              .withRemedy("If something needs correcting, tell the business unit."));
+      return;
+    }
     if (closes.isEmpty()) {
       result.addViolation(Reason.authority("That version has not been sent to you for comment."));
       return;
     }
     comment.agency().ifPresent(this::validateAgency);
     validateText(comment, comments);
+    if (comment.nothing()
+        && asMember.isEmpty()
+        && check.filter(FactChecks.Check::hasReplied).isPresent()
+        && !comments.hasReplied(person(), comment.version())) {
+      result.addViolation(
+          Reason.integrity("version", "The agency has already replied on this version."));
+    }
     if (context.authority().day().isAfter(closes.get())) {
       result.flagLate("Comments closed on " + LondonTime.format(closes.get()) + ".");
     }

@@ -50,6 +50,17 @@ public record Comments(String review, String document, List<KnownEntry> entries)
         .toList();
   }
 
+  /** Returns the entries that sent a version to a body or an agency, oldest first. */
+  public List<JournalEntry> sendings() {
+    return active(CommentEvent.class)
+        .filter(
+            known ->
+                known.event() instanceof CommentEvent.DraftCirculated
+                    || known.event() instanceof CommentEvent.DraftSentToAgency)
+        .map(KnownEntry::entry)
+        .toList();
+  }
+
   /** Returns the comments and the replies of “no comments”, oldest first. */
   public List<Comment> all() {
     Map<Long, Reply> replies = new HashMap<>();
@@ -85,7 +96,7 @@ public record Comments(String review, String document, List<KnownEntry> entries)
                     && comment.entry().metadata().by().person().equals(person));
   }
 
-  private Stream<KnownEntry> active(Class<? extends CommentEvent> kind) {
+  Stream<KnownEntry> active(Class<? extends CommentEvent> kind) {
     return entries.stream()
         .filter(known -> known.isActive() && kind.isInstance(known.event()))
         .filter(
@@ -96,7 +107,6 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   }
 
   public static boolean isAnyCirculated(List<JournalEntry> journal) {
-    return journal.stream()
-        .anyMatch(entry -> entry.event() instanceof CommentEvent.DraftCirculated);
+    return journal.stream().anyMatch(entry -> entry.event() instanceof CommentEvent);
   }
 }

@@ -142,7 +142,7 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
       case SEND_PACK, COMMENT -> Optional.empty();
       case CHASE -> undated.filter(any -> task.timing().from().isEmpty());
       case ANSWER_CHALLENGE -> Optional.of(Timing.of(Kind.CHALLENGE, task.timing().since()));
-      case RECHECK, REVIEW_DELAY, WRITE_SECTION, ANSWER_REQUEST ->
+      case RECHECK, CHECK_FACTS, REVIEW_DELAY, WRITE_SECTION, ANSWER_REQUEST ->
           task.lastDay()
               .filter(day -> !task.isTarget())
               .map(day -> Timing.of(Kind.DEADLINE, day))

@@ -3,7 +3,7 @@ package org.candour.engine.tasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
@@ -12,12 +12,11 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
+import org.candour.engine.documents.FactChecks;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 
 /** Derives the tasks of commenting on one document's draft, and of answering the comments. */
-record CommentTasks(Journal journal, ReviewDocuments documents, DocumentRoles roles) {
+record CommentTasks(ReviewDocuments documents, DocumentRoles roles) {
   static List<RequestedTask> in(CaseFile caseFile, Assessment assessment) {
     if (!Comments.isAnyCirculated(caseFile.journal())) {
       return List.of();
@@ -26,11 +25,13 @@ record CommentTasks(Journal journal, ReviewDocuments documents, DocumentRoles ro
     for (ReviewStatus review : assessment.reviews()) {
       ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
       for (ReviewDocument document : ReviewDocument.of(review.type())) {
-        new CommentTasks(
-                caseFile.journal(),
-                documents,
-                DocumentRoles.of(caseFile, assessment, review, document))
+        new CommentTasks(documents, DocumentRoles.of(caseFile, assessment, review, document))
             .addTo(tasks);
+        tasks.addAll(
+            FactCheckTasks.of(
+                new FactChecks(documents, document.id()),
+                document,
+                caseFile.frameworkOf(review).orElseThrow()));
       }
     }
     return tasks;
@@ -39,7 +40,8 @@ record CommentTasks(Journal journal, ReviewDocuments documents, DocumentRoles ro
   private void addTo(List<RequestedTask> tasks) {
     Comments comments = Comments.on(documents, roles.document().id());
     List<Comments.Round> rounds = comments.rounds();
-    if (rounds.isEmpty()) {
+    List<JournalEntry> sendings = comments.sendings();
+    if (sendings.isEmpty()) {
       return;
     }
     roles
@@ -53,21 +55,19 @@ record CommentTasks(Journal journal, ReviewDocuments documents, DocumentRoles ro
                     .filter(
                         round ->
                             isOpen(round)
-                                && !sender(round).equals(person)
+                                && !sender(round.entry()).equals(person)
                                 && !comments.hasReplied(person, round.event().version()))
-                    .ifPresent(round -> tasks.add(task(person, round, Task.Kind.COMMENT))));
+                    .ifPresent(round -> tasks.add(commentTask(person, round))));
     if (comments.unanswered() > 0) {
-      Comments.Round last = rounds.get(rounds.size() - 1);
+      JournalEntry last = sendings.get(sendings.size() - 1);
       List<PersonId> authors = roles.people().filter(roles::isAuthor).toList();
       (authors.isEmpty() ? List.of(sender(last)) : authors)
-          .forEach(
-              person ->
-                  tasks.add(task(person, lastCommentedOn(rounds), Task.Kind.ANSWER_COMMENTS)));
+          .forEach(person -> tasks.add(answerTask(person, lastCommentedOn(sendings, comments))));
     }
   }
 
-  private static PersonId sender(Comments.Round round) {
-    return round.entry().metadata().by().person();
+  private static PersonId sender(JournalEntry sending) {
+    return sending.metadata().by().person();
   }
 
   /** A round ends after its closing day, or when its version or a later one is signed off. */
@@ -84,32 +84,35 @@ record CommentTasks(Journal journal, ReviewDocuments documents, DocumentRoles ro
   }
 
   /** A new round asks nothing more of the author until someone comments. */
-  private Comments.Round lastCommentedOn(List<Comments.Round> rounds) {
-    Comments.Round first = rounds.get(0);
+  private static JournalEntry lastCommentedOn(List<JournalEntry> sendings, Comments comments) {
     long latest =
-        journal
-            .activeEntries(CommentEvent.DraftCommented.class)
-            .filter(
-                known ->
-                    known.event() instanceof CommentEvent.DraftCommented comment
-                        && comment.review().equals(first.event().review())
-                        && comment.document().equals(first.event().document()))
-            .mapToLong(KnownEntry::sequence)
-            .max()
-            .orElse(0);
-    return rounds.stream()
-        .filter(round -> round.entry().sequence() < latest)
-        .reduce(first, (earlier, later) -> later);
+        comments.all().stream().mapToLong(comment -> comment.entry().sequence()).max().orElse(0);
+    return sendings.stream()
+        .filter(sending -> sending.sequence() < latest)
+        .reduce(sendings.get(0), (earlier, later) -> later);
   }
 
-  private RequestedTask task(PersonId person, Comments.Round round, Task.Kind kind) {
-    boolean asked = kind == Task.Kind.COMMENT;
+  private RequestedTask commentTask(PersonId person, Comments.Round round) {
     return RequestedTask.of(
         round.entry(),
-        new ReviewStepKey(round.event().review(), round.event().document()),
-        kind,
-        TaskOwner.of(person, asked ? "a member" : "the author"),
-        (asked ? "Comment on the draft: " : "Answer the comments: ") + roles.document().name(),
-        asked ? Optional.of(Task.Due.endOf(round.event().closes())) : Optional.empty());
+        key(),
+        Task.Kind.COMMENT,
+        TaskOwner.of(person, "a member"),
+        "Comment on the draft: " + roles.document().name(),
+        Optional.of(Task.Due.endOf(round.event().closes())));
+  }
+
+  private RequestedTask answerTask(PersonId person, JournalEntry sending) {
+    return RequestedTask.of(
+        sending,
+        key(),
+        Task.Kind.ANSWER_COMMENTS,
+        TaskOwner.of(person, "the author"),
+        "Answer the comments: " + roles.document().name(),
+        Optional.empty());
+  }
+
+  private ReviewStepKey key() {
+    return new ReviewStepKey(documents.review().review(), roles.document().id());
   }
 }

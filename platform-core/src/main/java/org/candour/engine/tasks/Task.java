@@ -59,6 +59,10 @@ public record Task(
     RELEASE,
     COMMENT,
     ANSWER_COMMENTS,
+    /** Sending a draft to the agencies that its author chose, or declining to. */
+    SEND_FACT_CHECK,
+    /** An agency's comments on a draft. Unlike a member's, they stay owed after their date. */
+    CHECK_FACTS,
     /** The reviewer's reply to a written request. */
     ANSWER_REQUEST;
 
@@ -75,6 +79,8 @@ public record Task(
             RELEASE,
             COMMENT,
             ANSWER_COMMENTS,
+            SEND_FACT_CHECK,
+            CHECK_FACTS,
             ANSWER_REQUEST ->
             false;
         default -> true;
@@ -86,7 +92,13 @@ public record Task(
      */
     public boolean isPersonalRequest() {
       return switch (this) {
-        case SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION, RELEASE, COMMENT, ANSWER_REQUEST ->
+        case SIGN_OFF_REPORT,
+            CHANGE_REPORT,
+            WRITE_SECTION,
+            RELEASE,
+            COMMENT,
+            CHECK_FACTS,
+            ANSWER_REQUEST ->
             true;
         default -> false;
       };
@@ -96,7 +108,7 @@ public record Task(
      * Whether it is an agency's own answer, which the business unit and the scrutineer never owe.
      */
     public boolean isForAgency() {
-      return this == RETURN || this == REPLY;
+      return this == RETURN || this == REPLY || this == CHECK_FACTS;
     }
   }
 

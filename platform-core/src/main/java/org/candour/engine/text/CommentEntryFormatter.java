@@ -34,14 +34,30 @@ record CommentEntryFormatter(CaseNames names) {
               + comment.version()
               + " of "
               + document
-              + comment
-                  .agency()
-                  .map(agency -> ": " + FrameworkNames.agency(names.framework(), agency))
-                  .orElse(""));
+              + comment.agency().map(agency -> ": " + agency(agency)).orElse(""));
+    }
+    if (event instanceof CommentEvent.FactCheckProposed proposed) {
+      return EntryText.of(
+          "Fact check of version " + proposed.version() + " of " + document + " requested",
+          "To be sent to "
+              + Sentence.and(proposed.agencies().stream().map(this::agency).toList())
+              + ".");
+    }
+    if (event instanceof CommentEvent.FactCheckDeclined) {
+      return EntryText.of("Fact check of " + document + " declined");
+    }
+    if (event instanceof CommentEvent.DraftSentToAgency sent) {
+      return EntryText.of(
+          "Version " + sent.version() + " of " + document + " sent to " + agency(sent.agency()),
+          "Comments are due by " + LondonTime.format(sent.closes()) + ".");
     }
     CommentEvent.CommentAnswered answer = (CommentEvent.CommentAnswered) event;
     return EntryText.of(
         "Comment on " + document + (answer.accepted() ? " accepted" : " not accepted"),
         "It answers entry " + answer.comment() + ".");
+  }
+
+  private String agency(String id) {
+    return FrameworkNames.agency(names.framework(), id);
   }
 }

@@ -103,6 +103,7 @@ public final class FrameworkNames {
       case ProtectionReviewed.REASON -> "Reason";
       case ProtectionReviewed.PHRASE -> "Words allowed";
       case CommentEvent.DraftCirculated.MESSAGE -> "Message";
+      case CommentEvent.FactCheckDeclined.REASON -> "Why it was not sent";
       case CommentEvent.DraftCommented.WHERE -> "Page or paragraph";
       case CommentEvent.DraftCommented.TEXT -> "Comment";
       case CommentEvent.CommentAnswered.REPLY -> "Answer";

@@ -67,7 +67,7 @@ final class DocumentCheck implements SemanticChecks.Check {
     if (!rules.linkedFrom().isEmpty()) {
       return "linked from";
     }
-    return rules.commentsFrom().isEmpty() ? "signs off" : "comments from";
+    return rules.takesComments() ? "comments from" : "signs off";
   }
 
   private static void upload(ReviewDocument document, Violations found) {
@@ -77,8 +77,7 @@ final class DocumentCheck implements SemanticChecks.Check {
       found.add(Kind.NAME_TWICE, document.id(), "a document", "a document of another step");
     }
     DocumentRules rules = document.rules();
-    if (document.isPerAgency()
-        && !(rules.linkedFrom().isEmpty() && rules.commentsFrom().isEmpty())) {
+    if (document.isPerAgency() && (!rules.linkedFrom().isEmpty() || rules.takesComments())) {
       found.conflict(
           rules.linkedFrom().isEmpty() ? "comments from" : "linked from",
           "a document that each agency attaches");

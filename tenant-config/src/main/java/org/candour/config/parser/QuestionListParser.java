@@ -75,11 +75,15 @@ record QuestionListParser(FrameworkParseContext context) {
   private DocumentRules document(YamlSection section, List<Reference> references) {
     List<YamlNode.Text> covered = section.texts("covers");
     covered.forEach(id -> references.add(new Reference(section.id(), id)));
+    List<YamlNode.Text> commenters = section.texts("comments from");
+    List<YamlNode.Text> bodies =
+        commenters.stream().filter(who -> !who.text().equals("each involved agency")).toList();
     return new DocumentRules(
         section.optionalString("signs off"),
         section.strings("template"),
         section.strings("linked from"),
-        context.names().checkAll(SymbolKind.BODY, section.texts("comments from")),
+        context.names().checkAll(SymbolKind.BODY, bodies),
+        bodies.size() < commenters.size(),
         covered.stream().map(YamlNode.Text::text).toList());
   }
 

@@ -125,7 +125,10 @@ record QuestionDescriber(
         + listed(
             "; drafts can be sent for comment to ",
             rules.commentsFrom().stream()
-                .map(id -> displayNames.framework().body(id).map(Body::name).orElse(id)));
+                .map(id -> displayNames.framework().body(id).map(Body::name).orElse(id)))
+        + (rules.checkedByAgencies()
+            ? "; the involved agencies can be asked to check a draft’s facts"
+            : "");
   }
 
   private static String listed(String introduction, Stream<String> names) {

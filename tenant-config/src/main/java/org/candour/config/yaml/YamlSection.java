@@ -260,13 +260,24 @@ public final class YamlSection {
   }
 
   private static boolean hasChild(String parent, YamlNode node, Set<String> sought) {
-    return node instanceof YamlNode.Keys mapping
-        && sought.stream()
-            .anyMatch(
-                word ->
-                    word.startsWith(parent)
-                        && word.startsWith(".", parent.length())
-                        && mapping.entries().containsKey(word.substring(parent.length() + 1)));
+    return sought.stream()
+        .anyMatch(
+            word ->
+                word.startsWith(parent)
+                    && word.startsWith(".", parent.length())
+                    && holds(node, word.substring(parent.length() + 1)));
+  }
+
+  /** Whether a word is one of a node's keys, its value, or an item of its list. */
+  private static boolean holds(YamlNode node, String word) {
+    if (node instanceof YamlNode.Keys mapping) {
+      return mapping.entries().containsKey(word);
+    }
+    if (node instanceof YamlNode.Items list) {
+      return list.items().stream()
+          .anyMatch(item -> item instanceof YamlNode.Text && holds(item, word));
+    }
+    return node instanceof YamlNode.Text text && text.text().equals(word);
   }
 
   public List<String> strings(String key) {

@@ -11,6 +11,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.ProtectionTask;
@@ -62,6 +63,8 @@ public record TaskLinks(CaseView view) {
       case ANSWER_CHALLENGE -> base + "#challenge";
       case REVIEW_DELAY -> DelayCard.url(view, task.review());
       case RELEASE -> ReviewUrls.publication(base, task.review(), task.step());
+      case SEND_FACT_CHECK, CHECK_FACTS ->
+          ReviewUrls.document(base, task.review(), FactCheckTasks.documentOf(task));
       case COMMENT, ANSWER_COMMENTS -> ReviewUrls.document(base, task.review(), task.step());
       case CHASE -> ReturnUrls.tab(view);
       case RETURN, REPLY -> form(task, task.review().equals(ReviewType.OF_CASE) ? "do" : "return");

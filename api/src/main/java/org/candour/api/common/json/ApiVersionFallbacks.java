@@ -343,6 +343,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProposalEvent.ProposalRemoved.class,
                   ProposalEvent.RecommendationProposed.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(
+                  UNRELEASED,
+                  CommentEvent.DraftSentToAgency.class,
+                  CommentEvent.FactCheckDeclined.class,
+                  CommentEvent.FactCheckProposed.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

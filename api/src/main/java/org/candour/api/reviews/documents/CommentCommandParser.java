@@ -15,7 +15,10 @@ public final class CommentCommandParser {
     CIRCULATE_DRAFT,
     COMMENT_ON_DRAFT,
     NO_COMMENTS,
-    ANSWER_COMMENT
+    ANSWER_COMMENT,
+    PROPOSE_FACT_CHECK,
+    SEND_FACT_CHECK,
+    DECLINE_FACT_CHECK
   }
 
   private CommentCommandParser() {}
@@ -34,6 +37,24 @@ public final class CommentCommandParser {
               List.copyOf(json.texts("bodies")),
               json.day("closes"),
               json.optionalNarrative("message").orElse(""));
+      case PROPOSE_FACT_CHECK ->
+          new CommentCommand.ProposeFactCheck(
+              review,
+              document,
+              json.number("version"),
+              List.copyOf(json.texts("agencies")),
+              json.day("closes"),
+              json.optionalNarrative("message").orElse(""));
+      case SEND_FACT_CHECK ->
+          new CommentCommand.SendFactCheck(
+              review,
+              document,
+              json.number("version"),
+              List.copyOf(json.texts("agencies")),
+              json.day("closes"),
+              json.optionalNarrative("message").orElse(""));
+      case DECLINE_FACT_CHECK ->
+          new CommentCommand.DeclineFactCheck(review, document, json.narrative("reason"));
       case COMMENT_ON_DRAFT ->
           new CommentCommand.CommentOnDraft(
               review,

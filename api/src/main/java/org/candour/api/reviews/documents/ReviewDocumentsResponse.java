@@ -32,7 +32,8 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
       Optional<List<String>> missingSections,
       List<VersionResponse> versions,
       List<CirculationResponse> circulations,
-      List<CommentResponse> comments) {}
+      List<CommentResponse> comments,
+      Optional<FactCheckResponse> factCheck) {}
 
   /** A version. Its name and hash are absent after erasure. */
   public record VersionResponse(
@@ -87,7 +88,10 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         missingSections,
         view.versions().stream().map(ReviewDocumentsResponse::of).toList(),
         view.rounds().stream().map(ReviewDocumentsResponse::of).toList(),
-        view.comments().stream().map(comment -> of(all, view, comment)).toList());
+        view.comments().stream().map(comment -> of(all, view, comment)).toList(),
+        Optional.of(view.factCheck())
+            .filter(checks -> document.rules().checkedByAgencies() || !checks.checks().isEmpty())
+            .map(FactCheckResponse::of));
   }
 
   private static VersionResponse of(DocumentView.Version shown) {

@@ -49,4 +49,42 @@ public sealed interface CommentCommand extends Command {
   @CommandLabel("Answer a comment on a draft")
   record AnswerComment(String review, String document, long comment, boolean accepted, String reply)
       implements CommentCommand {}
+
+  /** Asks the business unit to send a version to these agencies, to check its facts. */
+  @Stored("ProposeFactCheck")
+  @CommandLabel("Ask for a draft to be sent to agencies")
+  record ProposeFactCheck(
+      String review,
+      String document,
+      int version,
+      List<String> agencies,
+      LocalDate closes,
+      String message)
+      implements CommentCommand {
+    public ProposeFactCheck {
+      agencies = agencies.stream().distinct().sorted().toList();
+    }
+  }
+
+  /** Sends a version to these agencies, which also answers the author's proposal. */
+  @Stored("SendFactCheck")
+  @CommandLabel("Send a draft to agencies")
+  record SendFactCheck(
+      String review,
+      String document,
+      int version,
+      List<String> agencies,
+      LocalDate closes,
+      String message)
+      implements CommentCommand {
+    public SendFactCheck {
+      agencies = agencies.stream().distinct().sorted().toList();
+    }
+  }
+
+  /** Declines the author's proposal. */
+  @Stored("DeclineFactCheck")
+  @CommandLabel("Decline to send a draft to agencies")
+  record DeclineFactCheck(String review, String document, String reason)
+      implements CommentCommand {}
 }

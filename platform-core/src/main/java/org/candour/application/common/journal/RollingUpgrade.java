@@ -13,6 +13,7 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.OldestReader;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -55,6 +56,9 @@ public final class RollingUpgrade {
           QuestionEvent.QuestionReplied.class,
           QuestionEvent.QuestionWithdrawn.class,
           MeetingEvent.AgendaOrdered.class,
+          CommentEvent.DraftSentToAgency.class,
+          CommentEvent.FactCheckDeclined.class,
+          CommentEvent.FactCheckProposed.class,
           MeetingEvent.MeetingModeChanged.class,
           ProposalEvent.ActionProposed.class,
           ProposalEvent.ProposalAdopted.class,

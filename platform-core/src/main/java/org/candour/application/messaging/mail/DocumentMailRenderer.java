@@ -8,6 +8,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.RequestedTask;
 import org.candour.engine.tasks.Task;
 
@@ -24,6 +25,7 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
       case RELEASE -> REPORT + "release#" + task.review();
       case WRITE_SECTION -> REPORT + "sections#";
       case COMMENT, ANSWER_COMMENTS -> COMMENTS + request.cause().sequence();
+      case SEND_FACT_CHECK, CHECK_FACTS -> COMMENTS + "facts#" + request.cause().sequence();
       case ANSWER_REQUEST -> ReviewerNotifier.outboxKey(request.cause().sequence());
       default -> throw new IllegalArgumentException("Not a task on a document: " + task.kind());
     };
@@ -34,13 +36,13 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
   }
 
   Optional<MailItem> render(OutboxRow row) {
+    CaseTasks all = new CaseTasks(loaded.caseFile(), loaded.assessment());
     List<Task> tasks =
-        new CaseTasks(loaded.caseFile(), loaded.assessment())
-            .requested().stream()
-                .filter(request -> outboxKey(request).equals(row.about()))
-                .map(RequestedTask::task)
-                .filter(task -> task.owner().is(row.person()))
-                .toList();
+        all.requested().stream()
+            .filter(request -> outboxKey(request).equals(row.about()))
+            .map(RequestedTask::task)
+            .filter(task -> all.isFor(task, row.person()))
+            .toList();
     return tasks.stream()
         .findFirst()
         .map(
@@ -49,6 +51,7 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
                   case WRITE_SECTION -> sections(tasks);
                   case RELEASE -> release(task);
                   case COMMENT, ANSWER_COMMENTS -> comments(task);
+                  case SEND_FACT_CHECK, CHECK_FACTS -> factCheck(task);
                   default -> report(task);
                 });
   }
@@ -123,6 +126,29 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
             task.review(),
             "documents",
             task.step()));
+  }
+
+  private MailItem factCheck(Task task) {
+    boolean asked = task.kind() == Task.Kind.CHECK_FACTS;
+    return item(
+        task.name(),
+        asked
+            ? "Please check what a draft for case "
+                + reference
+                + " says about your organisation. Reply by "
+                + MailDates.full(task.lastDay().orElseThrow())
+                + ", even if you have no comments. The draft is unpublished and confidential."
+            : "The author of a draft for case "
+                + reference
+                + " has asked you to send it to agencies, so that they can check its facts.",
+        MailItem.Link.to(
+            asked ? "Read the draft and comment" : "Send the draft, or decline",
+            "cases",
+            reference,
+            "reviews",
+            task.review(),
+            "documents",
+            FactCheckTasks.documentOf(task)));
   }
 
   private ReviewType type(Task task) {

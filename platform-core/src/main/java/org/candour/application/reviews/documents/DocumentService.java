@@ -1,10 +1,7 @@
 package org.candour.application.reviews.documents;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentSearch;
@@ -15,7 +12,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.SignOffCheck;
-import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
@@ -24,11 +20,10 @@ import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.domain.criteria.Value;
-import org.candour.domain.form.TextInput;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.Task;
 
@@ -110,55 +105,28 @@ public record DocumentService(
   private static DocumentsView handle(
       CommandContext context, RequestContext.OpenedCase opened, CommentCommand command) {
     DocumentsView before = new DocumentsViewBuilder(context.request(), opened).build();
-    if (before.find(command.review(), command.document()).isEmpty()) {
-      throw RollbackException.notFound("document");
-    }
+    DocumentView document =
+        before
+            .find(command.review(), command.document())
+            .orElseThrow(() -> RollbackException.notFound("document"));
+    List<JournalEvent> events =
+        new CommentEventMapper(context.caller(), document).eventsFor(command);
     RequestContext.OpenedCase after =
-        new CaseCommandHandler(context)
-            .appendAndReload(opened, List.of(eventFor(command, context.caller())));
+        new CaseCommandHandler(context).appendAndReload(opened, events);
+    // Only a valid command gets this far, so the version is the latest and the caller manages it.
+    if (command instanceof CommentCommand.ProposeFactCheck
+        || command instanceof CommentCommand.SendFactCheck) {
+      Optional<Reason> refusal =
+          ReviewDocuments.of(
+                  opened.assessment().review(command.review()).orElseThrow(),
+                  opened.journal().entries())
+              .latest(command.document(), Optional.empty())
+              .flatMap(new DraftRestrictionCheck(context, opened)::refusal);
+      if (refusal.isPresent()) {
+        throw RollbackException.refused(refusal.get());
+      }
+    }
     return new DocumentsViewBuilder(context.request(), after).build();
-  }
-
-  private static JournalEvent eventFor(CommentCommand command, Caller caller) {
-    Map<String, Value> answers = new HashMap<>();
-    if (command instanceof CommentCommand.CirculateDraft circulate) {
-      put(answers, CommentEvent.DraftCirculated.MESSAGE, circulate.message());
-      return new CommentEvent.DraftCirculated(
-          command.review(),
-          command.document(),
-          circulate.version(),
-          Set.copyOf(circulate.bodies()),
-          circulate.closes(),
-          answers);
-    }
-    if (command instanceof CommentCommand.CommentOnDraft comment) {
-      put(answers, CommentEvent.DraftCommented.WHERE, comment.where());
-      put(answers, CommentEvent.DraftCommented.TEXT, comment.text());
-      return new CommentEvent.DraftCommented(
-          command.review(),
-          command.document(),
-          comment.version(),
-          comment.agency().or(() -> ownAgency(caller)),
-          comment.nothing(),
-          answers);
-    }
-    CommentCommand.AnswerComment answer = (CommentCommand.AnswerComment) command;
-    put(answers, CommentEvent.CommentAnswered.REPLY, answer.reply());
-    return new CommentEvent.CommentAnswered(
-        command.review(), command.document(), answer.comment(), answer.accepted(), answers);
-  }
-
-  private static Optional<String> ownAgency(Caller caller) {
-    return caller.inBusinessUnit() || caller.scrutineer()
-        ? Optional.empty()
-        : caller.agencies().stream().filter(caller.framework()::knowsAgency).sorted().findFirst();
-  }
-
-  private static void put(Map<String, Value> answers, String key, String typed) {
-    String text = TextInput.strip(typed.replace("\r\n", "\n"));
-    if (!text.isEmpty()) {
-      answers.put(key, new Value.Text(text));
-    }
   }
 
   /** Returns the drafts that the user has to comment on, and those with comments to answer. */

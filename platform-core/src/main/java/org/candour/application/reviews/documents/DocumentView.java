@@ -22,6 +22,7 @@ public record DocumentView(
     List<Version> versions,
     List<Round> rounds,
     List<Comments.Comment> comments,
+    FactCheckView factCheck,
     boolean mayManage,
     List<Integer> toCommentOn) {
 

@@ -40,6 +40,11 @@ public record DocumentsView(
         document.comments().stream()
             .filter(comment -> comment.event().version() == newest)
             .anyMatch(comment -> comment.entry().metadata().by().person().equals(reader));
-    return canCommentForAgencies() || !hasReplied;
+    boolean colleagueReplied =
+        document.rounds().isEmpty()
+            && document.factCheck().checks().stream()
+                .filter(shown -> shown.own() && shown.version() == newest)
+                .allMatch(shown -> shown.check().hasReplied());
+    return canCommentForAgencies() || !(hasReplied || colleagueReplied);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.AttachmentService;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.FactChecks;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.KnownEntry;
 
@@ -65,7 +67,9 @@ final class DocumentsViewBuilder {
     for (ReviewStatus review : opened.assessment().reviews()) {
       for (ReviewDocument document : ReviewDocument.of(review.type())) {
         DocumentView shown = of(review, document);
-        if (!shown.versions().isEmpty() || isExpected(review, document)) {
+        if (!shown.versions().isEmpty()
+            || !shown.factCheck().checks().isEmpty()
+            || isExpected(review, document)) {
           all.add(shown);
         }
       }
@@ -102,6 +106,14 @@ final class DocumentsViewBuilder {
     Comments comments = Comments.on(seen, document.id());
     boolean writable = !request.caller().closed() && view.erased().isEmpty();
     boolean manages = roles.canManage(request.person());
+    boolean mayManage = writable && manages && !document.isPerAgency();
+    FactCheckView factCheck =
+        new FactCheckViewBuilder(
+                request,
+                opened,
+                new FactChecks(whole, document.id()),
+                new FactChecks(seen, document.id()))
+            .build(document, mayManage);
     return new DocumentView(
         review.review(),
         document,
@@ -118,16 +130,23 @@ final class DocumentsViewBuilder {
                         manages ? awaited(round, comments, roles) : List.of()))
             .toList(),
         comments.all(),
-        writable && manages && !document.isPerAgency(),
+        factCheck,
+        mayManage,
+        writable ? toCommentOn(comments, roles, factCheck) : List.of());
+  }
+
+  private List<Integer> toCommentOn(
+      Comments comments, DocumentRoles roles, FactCheckView factCheck) {
+    boolean unit = request.caller().inBusinessUnit();
+    Stream<Integer> asMember =
         comments.rounds().stream()
-            .filter(
-                round ->
-                    writable
-                        && (request.caller().inBusinessUnit()
-                            || roles.isAsked(request.person(), round)))
-            .map(round -> round.event().version())
-            .distinct()
-            .toList());
+            .filter(round -> unit || roles.isAsked(request.person(), round))
+            .map(round -> round.event().version());
+    Stream<Integer> forAgency =
+        factCheck.checks().stream()
+            .filter(shown -> (unit || shown.own()) && shown.closed().isEmpty())
+            .map(FactCheckView.AgencyCheck::version);
+    return Stream.concat(asMember, forAgency).distinct().sorted().toList();
   }
 
   private DocumentView.Version version(
