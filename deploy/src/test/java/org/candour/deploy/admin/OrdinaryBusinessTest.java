@@ -57,6 +57,7 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
@@ -467,7 +468,7 @@ class OrdinaryBusinessTest {
   }
 
   @Test
-  void unchanged_practice_returns_to_the_body_that_reconsiders_it() {
+  void unchanged_practice_needs_a_decision_and_raises_no_item_beside_it() {
     String reference = refer();
     LocalDate today = node.clock.today();
     onCase(reference, recommend("Share sooner.", agreed("Ring.", "tvp", today)));
@@ -481,11 +482,13 @@ class OrdinaryBusinessTest {
             "No calls.",
             Optional.empty()));
 
-    assertThat(upcoming("clerk", "assurance"))
-        .extracting(UpcomingBusiness.Line::title)
-        .containsExactly("Practice unchanged after recommendation 1");
+    assertThat(upcoming("clerk", "assurance")).isEmpty();
 
     CaseView view = node.view(CLERK, reference);
+    assertThat(view.assessment().reviews().get(0).step("recommendation-reconsidered"))
+        .map(StepStatus::state)
+        .contains(StepStatus.State.OPEN);
+
     assertThat(view.history())
         .flatExtracting(entry -> entry.verdict().marks())
         .extracting(EntryFlag::says)

@@ -45,9 +45,6 @@ final class CaseListeners {
                       update.caseId(), update.after(), update.journal(), update.appended().size()),
           (context, update) ->
               new AgendaRaiser(context)
-                  .listUnchangedResults(update.caseId(), update.after(), update.appended()),
-          (context, update) ->
-              new AgendaRaiser(context)
                   .listHandovers(
                       update.caseId(), update.after(), update.journal(), update.appended()),
           CaseListeners::enqueueWebhooks);

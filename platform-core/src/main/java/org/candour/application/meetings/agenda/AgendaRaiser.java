@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
@@ -13,7 +12,6 @@ import org.candour.application.common.store.Ids;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Constitution;
-import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemRaised;
 import org.candour.domain.journal.JournalEntry;
@@ -22,9 +20,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.StepItems;
 import org.candour.engine.Engine;
-import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
@@ -73,49 +69,6 @@ public record AgendaRaiser(CommandContext context) {
         }
       }
     }
-  }
-
-  /**
-   * Returns an action whose check found no change to the body that answers for the review's plan.
-   */
-  public void listUnchangedResults(
-      String caseId, Assessment assessment, List<JournalEntry> appended) {
-    for (JournalEntry entry : appended) {
-      if (entry.effective()
-          && entry.event() instanceof ActionPlanEvent.ImpactChecked check
-          && check.result() == ActionPlanEvent.ImpactChecked.Result.UNCHANGED) {
-        assessment
-            .plan()
-            .action(check.action())
-            .ifPresent(action -> listUnchangedResult(caseId, assessment, action));
-      }
-    }
-  }
-
-  private void listUnchangedResult(String caseId, Assessment assessment, ActionStatus action) {
-    String title =
-        "Practice unchanged after "
-            + action.recommendation().orElse(action.action()).replace('-', ' ');
-    assessment
-        .review(action.review())
-        .flatMap(review -> bodyOfPlan(review.type()))
-        .filter(body -> context.caller().framework().body(body).isPresent())
-        .ifPresent(body -> raise(body, caseId, title, Optional.empty()));
-  }
-
-  /** Prefers the body that reconsiders unchanged results, then the one that agrees the plan. */
-  private static Optional<String> bodyOfPlan(ReviewType type) {
-    return Stream.<Predicate<StepItems>>of(
-            items -> items.isFor(StepItems.ForEach.UNCHANGED_RESULT),
-            items -> items.fills(StepItems.Makes.ACTIONS),
-            StepItems::makesPlan)
-        .flatMap(wanted -> type.steps().stream().filter(step -> wanted.test(step.items())))
-        .flatMap(
-            step ->
-                step.owner() instanceof Owner.OfBody owner
-                    ? Stream.of(owner.body())
-                    : Stream.empty())
-        .findFirst();
   }
 
   /** A decision that awaited confirmation counts when it is confirmed. */
