@@ -2,11 +2,14 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.agreed;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Commands.erasure;
 import static org.candour.deploy.fixture.Commands.miltonKeynesReferral;
+import static org.candour.deploy.fixture.Commands.recommend;
 import static org.candour.deploy.fixture.Values.user;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.Month;
@@ -39,12 +42,15 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ImportedAction;
 import org.candour.application.reviews.actions.ListedAction;
 import org.candour.application.reviews.actions.WholePlan;
+import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.document.read.table.TableFile;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
+import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -52,6 +58,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
 @DisplayName("Imported work that is still open")
@@ -185,6 +193,108 @@ class ImportedActionsTest {
     assertThat(actions("Visit Tobiah.").get(0).action().recommendation()).isPresent();
     assertThat(summaries().reviews()).hasSize(reviews);
     assertThat(overdue()).isEqualTo(before + 2);
+  }
+
+  @Test
+  void adds_nothing_from_the_download_of_actions() throws Exception {
+    String reference = caseWithPlan("Odile Farrowby");
+    pastReview("OLD 30");
+    done(
+        plan(
+            """
+            OLD 30,Ask twice.,Paint the fence.,mkcc,1/3/2026,In progress
+            OLD 30,,Mend the gate.,All agencies,TBC,Not started
+            OLD 30,,Clear the gutter.,tvp,1/3/2026,Completed""",
+            TRACK,
+            ""));
+    done(plan("No review,,Wash the van.,Schools,1/3/2026,Not started", TRACK, ""));
+
+    var importer = importer(UNIT, HistoryContents.ACTIONS);
+    TableFile file = read(casework.actions().file(UNIT, ActionSearchCriteria.open()));
+
+    assertThat(importer.preview(file, TRACK).parsedRows()).isEmpty();
+    assertThat(importer.preview(file, TRACK).leftOut().toString())
+        .contains("Already in " + reference + ", as action 1.");
+    assertThat(done(importer.confirm(file, TRACK)).saved()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Action number", "Action"})
+  void adds_only_the_new_rows_of_a_download_under_the_recommendation_that_the_case_has(
+      String numberHeading) throws Exception {
+    String reference = caseWithPlan("Perpetua Lindqvist");
+    TableFile file =
+        csv(
+            """
+            Case,Recommendation,%2$s,Action to be taken,Owner,Due date,Status
+            %1$s,Record bruising.,1,Send the whole call log.,A former owner,1/3/2027,Not started
+            %1$s,Record bruising.,,SEND the call log,tvp,1/3/2027,Not started
+            %1$s,Record bruising.,,,,,
+            %1$s,Record bruising.,,Send the call log.,mkcc,1/3/2027,Not started
+            %1$s,Record bruising.,1,Buy body maps.,tvp,1/3/2027,Not started
+            %1$s,Record bruising.,,4,tvp,1/3/2027,Not started"""
+                .formatted(reference, numberHeading));
+
+    done(importer(UNIT, HistoryContents.ACTIONS).confirm(file, TRACK));
+
+    ActionPlan plan = demo.view(UNIT, reference).assessment().plan();
+    assertThat(plan.recommendations()).hasSize(1);
+    assertThat(plan.actionsFor(Optional.of("recommendation-1")))
+        .isEqualTo(plan.actions())
+        .extracting(action -> action.agency() + ": " + action.description().displayText())
+        .containsExactly(
+            "tvp: Send the call log.", "mkcc: Send the call log.", "tvp: Buy body maps.");
+  }
+
+  @Test
+  void is_not_given_to_its_owner_again_if_the_case_has_gained_it_since() throws Exception {
+    String reference = refer("Lucan Thistlewood").reference();
+    String row = reference + ",Record bruising.,Send the call log.,tvp,1/3/2027,Not started";
+    ImportResult saved = done(plan(row, ImportChoices.NONE, ""));
+    assertThat(saved.saved()).isTrue();
+    addPlan(reference);
+    String item =
+        casework.history().withOpenActions(UNIT).orElseThrow().stream()
+            .filter(review -> review.reference().equals(reference))
+            .findFirst()
+            .orElseThrow()
+            .openActions()
+            .get(0)
+            .id();
+
+    done(
+        casework.history().track(UNIT, new TrackImportedActions(List.of(new Selected(item))), NOW));
+
+    ActionPlan plan = demo.view(UNIT, reference).assessment().plan();
+    assertThat(plan.recommendations()).hasSize(1);
+    assertThat(plan.actions()).hasSize(1);
+  }
+
+  @Test
+  void adds_no_review_from_the_review_log_or_the_list_of_cases() throws Exception {
+    String reference = refer("Isolde Marchbanks").reference();
+    pastReview("OLD 31");
+    var importer = importer(UNIT, HistoryContents.REVIEWS);
+    TableFile log =
+        read(casework.boardOverview().log(UNIT, Optional.empty()).orElseThrow().spreadsheet());
+    TableFile earlier =
+        read(
+            casework.boardOverview().log(UNIT, Optional.of("2025-04")).orElseThrow().spreadsheet());
+    TableFile cases = read(casework.lists().casesFile(UNIT, "", CaseListFilter.NONE, List.of()));
+
+    assertThat(log.toString()).contains(reference);
+    assertThat(earlier.toString()).contains("OLD 31");
+    for (TableFile file : List.of(log, earlier)) {
+      assertThat(importer.preview(file, ImportChoices.NONE).parsedRows()).isEmpty();
+      assertThat(importer.preview(file, ImportChoices.NONE).leftOut().toString())
+          .containsAnyOf("already counted", "Already imported");
+    }
+    assertThat(importer.preview(cases, ImportChoices.NONE).parsedRows()).isEmpty();
+    TableFile extended =
+        csv(
+            "Reference,Type,Received\n%s,child-rapid-review,14/1/2026\nOLD 32,child-rapid-review,14/1/2026"
+                .formatted(reference));
+    assertThat(importer.preview(extended, ImportChoices.NONE).parsedRows()).hasSize(1);
   }
 
   @Test
@@ -402,6 +512,23 @@ class ImportedActionsTest {
 
   private static CaseView refer(String name) {
     return demo.refer(UNIT, miltonKeynesReferral(name));
+  }
+
+  private static String caseWithPlan(String name) {
+    String reference = refer(name).reference();
+    addPlan(reference);
+    return reference;
+  }
+
+  private static void addPlan(String reference) {
+    var action = agreed("Send the call log.", "tvp", LocalDate.of(2027, 3, 1));
+    demo.onCase(UNIT, reference, recommend("Record bruising.", action));
+  }
+
+  private static TableFile read(SpreadsheetDownload download) throws Exception {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    download.writeTo(file);
+    return TableReader.read(file.toByteArray());
   }
 
   private static TableFile csv(String text) throws UnreadableTableException {

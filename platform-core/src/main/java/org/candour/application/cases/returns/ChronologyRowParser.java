@@ -16,11 +16,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.returns.ChronologyTarget.Entry;
 import org.candour.application.common.imports.CellDate;
 import org.candour.application.common.imports.CellDateParser;
 import org.candour.application.common.imports.CellDateParser.Order;
 import org.candour.application.common.imports.CellTimeParser;
+import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.imports.YesOrNo;
@@ -53,7 +55,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   private final CellDateParser dates;
   private final SeenSubjects subjects;
   private final int kept;
-  private final Map<Map<String, Value>, Integer> unmatchedExisting = new HashMap<>();
+  private final Map<String, List<Map<String, Value>>> unmatchedByDay = new HashMap<>();
   private final Set<Map<String, Value>> seen = new HashSet<>();
   private boolean otherOrderSeen;
   private boolean chosenOrderSeen;
@@ -68,7 +70,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     this.chronology = chronology;
     this.dates = dates;
     this.kept = existing.size();
-    existing.forEach(entry -> unmatchedExisting.merge(entry, 1, Integer::sum));
+    existing.forEach(entry -> unmatchedOnDayOf(entry).add(entry));
   }
 
   @Override
@@ -114,8 +116,12 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     if (row.isRejected()) {
       return Optional.empty();
     }
-    if (unmatchedExisting.getOrDefault(entry, 0) > 0) {
-      unmatchedExisting.merge(entry, -1, Integer::sum);
+    List<Map<String, Value>> unmatched = unmatchedOnDayOf(entry);
+    Optional<Map<String, Value>> existing =
+        unmatched.stream().filter(each -> isSame(row, entry, each)).findFirst();
+    if (existing.isPresent()) {
+      unmatched.remove(existing.get());
+
       return row.reject("Already in the chronology.");
     }
     if (!seen.add(entry)) {
@@ -128,6 +134,26 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
             sequence.matches("\\d{1,9}(\\.\\d{1,9})?")
                 ? Optional.of(Double.valueOf(sequence))
                 : Optional.empty()));
+  }
+
+  private List<Map<String, Value>> unmatchedOnDayOf(Map<String, Value> entry) {
+    return unmatchedByDay.computeIfAbsent(wording(entry, Chronology.DAY), day -> new ArrayList<>());
+  }
+
+  /** Compares only what the file has columns for, and ignores how it was typed. */
+  private boolean isSame(ImportRow row, Map<String, Value> entry, Map<String, Value> existing) {
+    return Stream.concat(
+            entry.keySet().stream(),
+            chronology.parts().stream().map(part -> part.field().id()).filter(row::has))
+        .allMatch(id -> wording(entry, id).equals(wording(existing, id)));
+  }
+
+  private static String wording(Map<String, Value> entry, String id) {
+    String text = Optional.ofNullable(entry.get(id)).map(Value::displayText).orElse("");
+    return ImportColumn.normaliseValue(
+        id.equals(Chronology.TIME)
+            ? CellTimeParser.parse(text).map(LocalTime::toString).orElse(text)
+            : text);
   }
 
   private static String dateText(ImportRow row, String column) {

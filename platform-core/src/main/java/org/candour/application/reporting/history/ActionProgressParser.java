@@ -37,8 +37,8 @@ final class ActionProgressParser {
    */
   static PastItem.Progress parse(HistoryCells cells, Set<String> options) {
     ImportRow row = cells.row();
-    String likely = cells.byShortName(AGENCY, row.line(AGENCY));
-    String agency = cells.choice(AGENCY, likely.isEmpty() ? cells.none(AGENCY) : likely).orElse("");
+    String agency = agency(cells);
+
     boolean tracking = options.contains(HistoryTarget.TRACK);
     if (tracking && !row.has(AGENCY)) {
       agency = cells.choiceForBlank(AGENCY).orElse("");
@@ -70,6 +70,12 @@ final class ActionProgressParser {
         done,
         effect,
         effect.flatMap(result -> cells.pastDay(CHECKED)));
+  }
+
+  /** Returns the id of the row's agency; empty if its owner is not one agency. */
+  static String agency(HistoryCells cells) {
+    String likely = cells.byShortName(AGENCY, cells.row().line(AGENCY));
+    return cells.choice(AGENCY, likely.isEmpty() ? cells.none(AGENCY) : likely).orElse("");
   }
 
   /** Returns the stored progress with whatever the row's sheet has columns for. */

@@ -36,6 +36,8 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Journal;
@@ -105,8 +107,11 @@ record ActionTracker(CommandContext context) {
     }
     // A plan made elsewhere may have no measures of success. That is flagged, not refused.
     CommandOptions options = context.options().forFollowUp().with(Strictness.LENIENT);
-    new CaseCommandHandler(new CommandContext(context.request(), options))
-        .append(home, entries.events);
+    if (!entries.events.isEmpty()) {
+      new CaseCommandHandler(new CommandContext(context.request(), options))
+          .append(home, entries.events);
+    }
+
     return review.withItems(review.items().stream().map(entries::marked).toList());
   }
 
@@ -144,7 +149,9 @@ record ActionTracker(CommandContext context) {
   /** The entries for one case or matter, and the id that each imported item gets there. */
   private static final class Entries {
     private final RequestContext.OpenedCase home;
+    private final CasePlanMatcher existing;
     private final NamedOwners owners;
+
     private final Set<PersonId> conflicted;
     private final String review;
     private final LocalDate today;
@@ -156,6 +163,8 @@ record ActionTracker(CommandContext context) {
       this.today = request.today();
       this.themes = request.data().history().themes(today);
       this.home = home;
+      this.existing = new CasePlanMatcher(home.assessment().plan());
+
       this.owners = owners;
       this.conflicted = AccessRecord.of(Journal.of(home.journal().entries())).excluded().keySet();
       this.review = JournalWriter.newest(home.assessment()).map(ReviewStatus::review).orElse("");
@@ -168,6 +177,7 @@ record ActionTracker(CommandContext context) {
             .map(PastItem.Tracked::action)
             .filter(id -> home.assessment().plan().recommendation(id).isPresent());
       }
+      existing.recommendation(item.text()).ifPresent(id -> ids.put(item.id(), id));
       if (!ids.containsKey(item.id())) {
         String id = "recommendation-" + nextNumber(Recommended.class);
         ids.put(item.id(), id);
@@ -192,6 +202,14 @@ record ActionTracker(CommandContext context) {
     void agree(
         PastItem item, Selected selected, Optional<String> recommendation, boolean mayBeShared) {
       PastItem.Progress progress = item.progress();
+      String agency = selected.agency().orElse(progress.agency());
+      Optional<String> inCase =
+          mayBeShared ? inCase(item, agency, recommendation) : Optional.empty();
+      if (inCase.isPresent()) {
+        ids.put(item.id(), inCase.get());
+        return;
+      }
+
       LocalDate due =
           selected
               .due()
@@ -200,7 +218,6 @@ record ActionTracker(CommandContext context) {
                   RollbackException.refusal(
                       Reason.input(
                           "due", "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
-      String agency = selected.agency().orElse(progress.agency());
       String id = "action-" + nextNumber(ActionAgreed.class);
       ids.put(item.id(), id);
       Optional<PersonId> person =
@@ -236,6 +253,29 @@ record ActionTracker(CommandContext context) {
                     new Value.Text("A new date was set when the action was given to its owner."))));
       }
       events.addAll(ImportedProgress.events(id, progress));
+    }
+
+    /** The case may have gained the same action since the item was imported. */
+    private Optional<String> inCase(PastItem item, String agency, Optional<String> recommendation) {
+      Optional<ActionPlan.Recommendation> answered =
+          recommendation.flatMap(existing.plan()::recommendation);
+      return existing
+          .action(
+              new CasePlanMatcher.Wanted(
+                  "",
+                  item.text(),
+                  agency,
+                  PastItem.ownerIn(item.notes()),
+                  answered.map(made -> made.text().displayText()).orElse("")))
+          .filter(
+              id ->
+                  answered.isPresent()
+                      || recommendation.isEmpty()
+                      || existing
+                          .plan()
+                          .action(id)
+                          .flatMap(ActionStatus::recommendation)
+                          .isEmpty());
     }
 
     PastItem marked(PastItem item) {

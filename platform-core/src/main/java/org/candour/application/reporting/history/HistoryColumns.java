@@ -156,12 +156,13 @@ record HistoryColumns(Framework framework, Themes allThemes, List<PastReview> re
         review(),
         recommendationNumber(),
         recommendation(),
-        column(ACTION_NUMBER, "Action number", "action no, action ref"),
+        column(ACTION_NUMBER, "Action number", "action no, action ref, action"),
+        // Beside a column with this label, "Action" heads the number.
         required(
             column(
                 ACTION,
-                "Action",
-                "actions, action to take, action required, actions required, agreed action, agreed actions, action to be taken, key actions, task, what we will do")),
+                "Action to be taken",
+                "actions, action to take, action required, actions required, agreed action, agreed actions, key actions, task, what we will do")),
         choice(
             AGENCY,
             AGENCY_LABEL,

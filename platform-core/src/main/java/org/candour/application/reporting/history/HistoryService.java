@@ -35,6 +35,7 @@ import org.candour.application.records.copies.HistoryQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.LazyList;
 
 /**
@@ -87,6 +88,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             ? PlanHolders.of(visible, cases, request.today())
             : visible,
         cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
+        caseId ->
+            queries
+                .read(user, later -> later.load(caseId).assessment().plan())
+                .orElse(ActionPlan.none()),
         request.now());
   }
 

@@ -13,6 +13,7 @@ import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 
 /**
  * A partnership's history as the target of an import.
@@ -21,6 +22,7 @@ import org.candour.domain.time.LondonTime;
  * @param stored those reviews, which are read on first use
  * @param holders what the caller can add items to
  * @param cases the references of its live cases
+ * @param plans reads the plan of a holder's case, by the case's id
  */
 record HistoryTarget(
     HistoryContents contents,
@@ -30,6 +32,7 @@ record HistoryTarget(
     List<PastReview> stored,
     List<PastReview> holders,
     Set<String> cases,
+    Function<String, ActionPlan> plans,
     Instant now)
     implements ImportTarget<HistoryChange> {
   static final String MONTH_FIRST = "month-first";

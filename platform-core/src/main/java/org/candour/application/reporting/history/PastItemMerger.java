@@ -132,7 +132,7 @@ final class PastItemMerger {
         || item.parent().equals(wanted.parent());
   }
 
-  private static boolean isSimilar(String first, String second) {
+  static boolean isSimilar(String first, String second) {
     Set<String> shared = words(first);
     Set<String> all = words(second);
     shared.retainAll(all);

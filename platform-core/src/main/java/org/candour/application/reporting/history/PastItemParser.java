@@ -21,12 +21,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastItem.Kind;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.PastItemMerger.Identity;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.summary.ActionSummary;
 
 /**
@@ -46,6 +49,7 @@ final class PastItemParser {
   private final PastItemMerger merger;
   private final Map<String, String> reviewsByKey = new HashMap<>();
 
+  private final Map<String, CasePlanMatcher> plansByCase = new HashMap<>();
   private String reviewAbove = "";
   private List<String> headingThemes = List.of();
 
@@ -200,6 +204,11 @@ final class PastItemParser {
     if (text.isEmpty()) {
       return row.reject("It has no " + column + ".");
     }
+    Optional<String> inCase =
+        kind == Kind.RECOMMENDATION ? planOf(review).recommendation(text) : Optional.empty();
+    if (inCase.isPresent()) {
+      return row.reject(alreadyIn(review, inCase.get()));
+    }
     String number = cells.limitedOr(numberColumn, row.line(numberColumn), MAX_NUMBER, "");
     Identity identity = new Identity(kind, number, "", text, "", "", cells.source());
     Optional<PastItem> repeated = merger.repeated(review, identity).findFirst();
@@ -246,10 +255,28 @@ final class PastItemParser {
   private Optional<HistoryChange> planRow(HistoryCells cells, String review) {
     ImportRow row = cells.row();
     Recommendation recommendation = recommendation(cells, review);
-    List<String> texts = actionTexts(cells);
-    if (texts.isEmpty() && row.text(RECOMMENDATION).isEmpty()) {
+    List<String> given = actionTexts(cells);
+    if (given.isEmpty() && row.text(RECOMMENDATION).isEmpty()) {
       return row.reject("It has no action.");
     }
+    if (!given.isEmpty() && row.text(ACTION).codePoints().noneMatch(Character::isLetter)) {
+      return row.reject(
+          ImportRow.quote(row.line(ACTION))
+              + " does not say what must be done. Check which column is the action to be taken.");
+    }
+    List<String> texts = new ArrayList<>();
+    List<String> inCase = new ArrayList<>();
+    for (String text : given) {
+      actionInCase(cells, review, text).ifPresentOrElse(inCase::add, () -> texts.add(text));
+    }
+    if (given.isEmpty()) {
+      planOf(review).recommendation(recommendation.text()).ifPresent(inCase::add);
+    }
+    if (texts.isEmpty() && !inCase.isEmpty()) {
+      return row.reject(alreadyIn(review, inCase.get(0)));
+    }
+    inCase.forEach(id -> row.note(alreadyIn(review, id) + " The other lines are imported."));
+
     String number = cells.limitedOr(ACTION_NUMBER, row.line(ACTION_NUMBER), MAX_NUMBER, "");
     Optional<List<String>> themes = themes(cells);
     PastItem.Progress progress =
@@ -280,7 +307,7 @@ final class PastItemParser {
       Identity identity =
           new Identity(
               Kind.ACTION,
-              texts.size() > 1 ? "" : number,
+              given.size() > 1 ? "" : number,
               parent,
               text,
               progress.agency(),
@@ -293,7 +320,7 @@ final class PastItemParser {
               old.id(),
               Kind.ACTION,
               cells.orStored(ACTION_NUMBER, () -> number, old.number()),
-              parent.isEmpty() ? old.parent() : parent,
+              keepsParent(row, old, parent) ? old.parent() : parent,
               text,
               themes.orElse(old.themes()),
               false,
@@ -350,6 +377,54 @@ final class PastItemParser {
             texts.isEmpty() ? "" : progress.status().label(),
             progress.effect().map(ActionPlanEvent.ImpactChecked.Result::label).orElse("")),
         toTrack);
+  }
+
+  /** A stored action moves only to a recommendation that its own row names. */
+  private static boolean keepsParent(ImportRow row, PastItem old, String parent) {
+    return parent.isEmpty()
+        || (!old.text().isEmpty()
+            && row.text(RECOMMENDATION).isEmpty()
+            && row.line(RECOMMENDATION_NUMBER).isEmpty());
+  }
+
+  /** Each case is read once, and only if a row names it. */
+  private CasePlanMatcher planOf(String review) {
+    return merger
+        .review(review)
+        .continuedIn()
+        .map(
+            live ->
+                plansByCase.computeIfAbsent(
+                    live.id(), id -> new CasePlanMatcher(target.plans().apply(id))))
+        .orElseGet(() -> new CasePlanMatcher(ActionPlan.none()));
+  }
+
+  private Optional<String> actionInCase(HistoryCells cells, String review, String text) {
+    ImportRow row = cells.row();
+    String number = row.line(ACTION_NUMBER);
+    String recommendation = row.text(RECOMMENDATION);
+    CasePlanMatcher plan = planOf(review);
+    // The user is asked what an owner's words mean only if the answer matters.
+    return plan.action(new CasePlanMatcher.Wanted(number, text, "", "", recommendation))
+        .flatMap(
+            anyOwner ->
+                anyOwner.equals("action-" + number)
+                    ? Optional.of(anyOwner)
+                    : plan.action(
+                        new CasePlanMatcher.Wanted(
+                            number,
+                            text,
+                            ActionProgressParser.agency(cells),
+                            row.line(HistoryColumns.AGENCY),
+                            recommendation)));
+  }
+
+  private String alreadyIn(String review, String id) {
+    return "Already in "
+        + merger.review(review).continuedIn().orElseThrow().reference()
+        + ", as "
+        + Sentence.ofId(id)
+        + ". Make any changes there.";
   }
 
   /**
@@ -501,7 +576,13 @@ final class PastItemParser {
             PastItem.Progress.NONE,
             notes.isEmpty() ? old.notes() : notes,
             cells.source());
+    Optional<String> inCase = planOf(given.review()).recommendation(given.text());
+    if (inCase.isPresent() && old.text().isEmpty()) {
+      LiveCase live = merger.review(given.review()).continuedIn().orElseThrow();
+      item = item.trackedAs(new PastItem.Tracked(live, inCase.get()));
+    }
     save(cells.row(), given.review(), old, item).ifPresent(changes::add);
+
     return item.id();
   }
 

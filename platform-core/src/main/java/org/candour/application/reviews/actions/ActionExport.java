@@ -16,7 +16,7 @@ public record ActionExport(List<ListedAction> actions, LocalDate today)
           SpreadsheetColumn.text("Case", 16),
           SpreadsheetColumn.text("Type of review", 24),
           SpreadsheetColumn.text("Recommendation", 45),
-          SpreadsheetColumn.text("Action", 9),
+          SpreadsheetColumn.text("Action number", 15),
           SpreadsheetColumn.text("Action to be taken", 45),
           SpreadsheetColumn.text("Owner", 28),
           SpreadsheetColumn.day("Due date"),

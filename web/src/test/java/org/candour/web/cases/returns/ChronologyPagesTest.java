@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.returns.ChronologyTarget;
@@ -132,6 +133,29 @@ class ChronologyPagesTest {
     assertEquals(
         List.of(partial, EARLY),
         preview.parsedRows().stream().map(ChronologyTarget.Entry::values).toList());
+  }
+
+  @Test
+  void add_only_the_new_entries_of_a_workbook_that_comes_back() throws Exception {
+    Value day = Objects.requireNonNull(EARLY.get(Chronology.DAY));
+    Map<String, Value> typed =
+        Map.of(
+            Chronology.DAY, day,
+            Chronology.TIME, new Value.Text("9.30am"),
+            Chronology.EVENT, new Value.Text("Rang  the school."));
+    Map<String, Value> later = entry(1, "Rang the surgery.");
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    new ChronologyWorkbookTemplate(ASKED, List.of(EARLY, typed, later)).file().writeTo(file);
+
+    ImportPreview<ChronologyTarget.Entry> preview =
+        TableImporter.preview(
+            ImportSource.read(new PartnershipId("here"), file.toByteArray()),
+            new ChronologyTarget(
+                ASKED, List.of(EARLY, typed), LocalDate.of(2026, 12, 24), SeenSubjects.NONE),
+            ImportChoices.NONE);
+
+    assertEquals(
+        List.of(later), preview.parsedRows().stream().map(ChronologyTarget.Entry::values).toList());
   }
 
   @Test

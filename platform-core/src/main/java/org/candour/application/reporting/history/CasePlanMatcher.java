@@ -1,0 +1,69 @@
+package org.candour.application.reporting.history;
+
+import java.util.Optional;
+import org.candour.application.common.imports.ImportColumn;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
+
+/** Finds what a case's plan already has, so that an import does not add it again. */
+record CasePlanMatcher(ActionPlan plan) {
+
+  /**
+   * What identifies an imported action. A part that is not given is empty.
+   *
+   * @param owner the words of an owner that is not one agency
+   * @param recommendation the wording of the recommendation that it answers
+   */
+  record Wanted(String number, String text, String agency, String owner, String recommendation) {}
+
+  /** Returns the id of the recommendation with this wording. */
+  Optional<String> recommendation(String text) {
+    return plan.recommendations().stream()
+        .filter(each -> isSame(each.text().displayText(), text))
+        .map(ActionPlan.Recommendation::recommendation)
+        .findFirst();
+  }
+
+  /**
+   * Returns the id of the action with the same wording, owner and recommendation. One with the same
+   * number may have changed hands, or have been slightly reworded for the same recommendation.
+   */
+  Optional<String> action(Wanted wanted) {
+    return plan.actions().stream()
+        .filter(action -> matches(action, wanted))
+        .map(ActionStatus::action)
+        .findFirst();
+  }
+
+  private boolean matches(ActionStatus action, Wanted wanted) {
+    String text = action.description().displayText();
+    if (answersAnother(action, wanted)) {
+      return false;
+    }
+    return action.action().equals("action-" + wanted.number())
+        ? PastItemMerger.isSimilar(text, wanted.text())
+        : isSame(text, wanted.text()) && mayHaveOwner(action, wanted);
+  }
+
+  private boolean answersAnother(ActionStatus action, Wanted wanted) {
+    return !wanted.recommendation().isEmpty()
+        && action
+            .recommendation()
+            .flatMap(plan::recommendation)
+            .map(answered -> answered.text().displayText())
+            .filter(text -> !PastItemMerger.isSimilar(text, wanted.recommendation()))
+            .isPresent();
+  }
+
+  private static boolean mayHaveOwner(ActionStatus action, Wanted wanted) {
+    if (!wanted.agency().isEmpty()) {
+      return wanted.agency().equals(action.agency());
+    }
+    return wanted.owner().isEmpty()
+        || action.sharedBy().filter(by -> isSame(by.displayText(), wanted.owner())).isPresent();
+  }
+
+  private static boolean isSame(String first, String second) {
+    return ImportColumn.normaliseValue(first).equals(ImportColumn.normaliseValue(second));
+  }
+}
