@@ -1,19 +1,15 @@
 package org.candour.web.cases.overview;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.family.SubjectView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
@@ -26,19 +22,16 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
-import org.candour.web.cases.KnownFactsPage;
-import org.candour.web.cases.family.FamilyMemberView;
+import org.candour.web.cases.PeopleConcerned;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.common.form.AnswerLine;
 import org.candour.web.reviews.documents.DocumentUrls;
 
 /**
@@ -60,7 +53,7 @@ public record LimitedCasePage(
     String heading,
     String purpose,
     List<AgencyRequestCard> requests,
-    About about,
+    PeopleConcerned about,
     List<OverviewTask> tasks,
     List<Outcome> outcomes,
     List<Link> reports,
@@ -70,18 +63,6 @@ public record LimitedCasePage(
     String colleagues,
     List<ContactCard> contact,
     List<Link> more) {
-
-  /**
-   * Who the case is about.
-   *
-   * @param people the subject and their brothers and sisters
-   * @param adults the other relatives and the addresses, which are folded away
-   * @param details the other case details that the reader may see
-   */
-  public record About(List<Person> people, List<Person> adults, List<AnswerLine> details) {}
-
-  /** A person to look up in the agency's records. Unknown details are empty. */
-  public record Person(String name, String born, String description, FamilyMemberView member) {}
 
   /** A decision that they have been notified of. */
   public record Outcome(String label, String decided) {}
@@ -99,7 +80,7 @@ public record LimitedCasePage(
         heading(view, requests),
         returns.stream().findFirst().map(LimitedCasePage::purpose).orElse(""),
         requests,
-        about(view),
+        PeopleConcerned.of(view),
         tasks.stream()
             .filter(
                 task ->
@@ -136,19 +117,6 @@ public record LimitedCasePage(
     return "Tell us what you know about " + subjectName(view).orElse("this person") + family;
   }
 
-  private static About about(CaseView view) {
-    LocalDate today = LondonTime.dayOf(view.assessment().about());
-    List<Person> people = new ArrayList<>();
-    List<Person> adults = new ArrayList<>();
-    SubjectView.all(view).forEach(each -> subject(each, view).ifPresent(people::add));
-    for (FamilyMember member : view.family().householdFirst()) {
-
-      List<Person> group = isChild(member, today) ? people : adults;
-      group.add(person(member, view));
-    }
-    return new About(people, adults, details(view));
-  }
-
   private static Optional<String> subjectName(CaseView view) {
     return Optional.of(CaseSubject.of(view.assessment().facts()).label())
         .filter(name -> !name.isEmpty());
@@ -157,83 +125,6 @@ public record LimitedCasePage(
   private static String purpose(ReturnView request) {
     return request.inCase().caller().framework().name()
         + " is looking into this case to learn from what happened, not to apportion blame.";
-  }
-
-  private static Optional<Person> subject(SubjectView each, CaseView view) {
-    CaseSubject subject = CaseSubject.of(each.facts());
-    boolean several = view.family().subjects().size() > 1;
-    String role =
-        several
-            ? "A subject of the review"
-                + each.harm().filter(harm -> !each.member().hasDied()).map(". "::concat).orElse("")
-            : "The subject of the review";
-    String otherNames =
-        subject.names().stream()
-            .skip(1)
-            .map(other -> ". Also known as " + other)
-            .collect(Collectors.joining());
-    String address = each.member().address().map(text -> ". " + text).orElse("");
-    String born = each.birth().orElse("");
-    return subject.names().stream()
-        .findFirst()
-        .or(() -> Optional.of(each.name()).filter(name -> several))
-        .map(
-            name ->
-                new Person(
-                    name,
-                    born,
-                    role + death(each.member()) + otherNames + address,
-                    FamilyMemberView.of(view, each.member())));
-  }
-
-  private static String death(FamilyMember member) {
-    return member.hasDied() ? ". Has died" : "";
-  }
-
-  private static boolean isChild(FamilyMember member, LocalDate today) {
-    return member.isUnborn()
-        || member
-            .born()
-            .flatMap(Value::knownDay)
-            .filter(born -> born.last().plusYears(18).isAfter(today))
-            .isPresent();
-  }
-
-  private static Person person(FamilyMember member, CaseView view) {
-    return new Person(
-        member.displayName(),
-        FamilyMemberView.birth(member),
-        view.family().relationshipOf(member)
-            + death(member)
-            + member.otherNames().map(names -> ". Also known as " + names).orElse("")
-            + member.address().map(address -> ". " + address).orElse(""),
-        FamilyMemberView.of(view, member));
-  }
-
-  /** Omits the names and date of birth, which the page already shows. */
-  private static List<AnswerLine> details(CaseView view) {
-    KnownFactsPage known = KnownFactsPage.of(view);
-    if (!known.subjects().isEmpty()) {
-      return Stream.concat(
-              known.facts().stream(),
-              known.subjects().stream()
-                  .flatMap(
-                      person ->
-                          person.facts().stream()
-                              .map(
-                                  line ->
-                                      new AnswerLine(
-                                          person.name() + ": " + line.label(), line.answer()))))
-          .toList();
-    }
-    CaseSubject subject = CaseSubject.of(view.assessment().facts());
-    return known.facts().stream()
-        .filter(
-            line ->
-                subject.names().isEmpty()
-                    || !(subject.names().contains(line.answer().strip())
-                        || subject.born().equals(Optional.of(line.answer()))))
-        .toList();
   }
 
   private static Stream<Outcome> outcomes(ReviewStatus review) {

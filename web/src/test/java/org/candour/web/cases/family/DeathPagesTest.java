@@ -27,6 +27,7 @@ import org.candour.engine.cases.DeathEntries;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.NoticeText;
+import org.candour.web.cases.PeopleConcerned;
 import org.candour.web.cases.overview.LimitedCasePage;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
@@ -110,7 +111,7 @@ class DeathPagesTest {
                 .about()
                 .people())
         .filteredOn(person -> person.description().contains("Has died"))
-        .extracting(LimitedCasePage.Person::name)
+        .extracting(PeopleConcerned.Person::name)
         .containsExactly(name);
     assertThat(TestPageRenderer.html(DeathController.withdrawalFlow(view).show()))
         .containsOnlyOnce("(died 12 March 2026)");
