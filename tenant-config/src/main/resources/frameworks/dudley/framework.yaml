@@ -14,6 +14,7 @@ changes: >-
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
   A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
+  A management review asks for its chronology on the form, and no longer in the Word template, so that it is merged with the others.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
@@ -719,8 +720,14 @@ reviews:
             name: Management review
             takes: document
             rule: DU-G-05
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: business-manager
       method-agreed:
@@ -1398,7 +1405,7 @@ reviews:
             cites: Framework, Process
             level: refuse
             assumed: Each section can be entered on the form or included in an attached review.
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             hint: Needed unless you answer every part on this form.
             covers: [terms-answered, imr-chronology, records-reviewed, people-interviewed]
           author-independent: { name: Is the author independent of the case?, takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
@@ -1406,7 +1413,7 @@ reviews:
             name: How does your review address the terms of reference?
             takes: text
             or none: Covered in the attached review
-          imr-chronology: { name: Chronology of your agency's involvement, takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }, or none: Covered in the attached review }
+          imr-chronology: { name: Chronology of your agency's involvement, hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies., takes: chronology, columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }, or none: Covered in the attached review }
           records-reviewed: { name: What do your records show?, takes: text, or none: Covered in the attached review }
           people-interviewed: { name: "Who was interviewed, and what did they say?", takes: text, or none: Covered in the attached review }
           format-kept:

@@ -13,6 +13,7 @@ changes: >-
   The reasons for a decision also say why there is no further learning, which is no longer a separate question.
   A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
+  A management review asks for its chronology on the form, and no longer in the Word template, so that it is merged with the others.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
 
@@ -832,8 +833,14 @@ reviews:
             name: Management review
             takes: document
             rule: KE-G-11
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: partnership-manager
       childs-account:
@@ -1423,8 +1430,14 @@ reviews:
             name: Management review
             takes: document
             rule: KE-G-11
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: partnership-manager
       childs-account:

@@ -16,6 +16,7 @@ changes: >-
   The reasons for the panel's recommendation also say why there is no further learning, which is no longer a separate question.
   A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
+  A management review asks for its chronology on the form, and no longer in the Word template, so that it is merged with the others.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   A rapid review that chooses a Collaborative Learning Exercise now opens one. We assume that the chair of the Review Group need not accept it again.
@@ -1410,8 +1411,14 @@ reviews:
             name: Management review
             takes: document
             rule: MK-L-05
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: mk-together-team
       draft-report:
@@ -2000,8 +2007,14 @@ reviews:
             name: Management review
             takes: document
             rule: MK-L-05
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }
         set by case: The date is given in the request.
         day set by: mk-together-team
       draft-report:
@@ -2494,8 +2507,14 @@ reviews:
             name: Management review
             takes: document
             rule: MK-L-05
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?" }
         set by case: The date is given in the request.
         day set by: mk-together-team
       draft-report:
@@ -4443,9 +4462,9 @@ papers:
     review: partnership-data-set
     rule: MK-Q-10
     drawn from: [referral, figures]
-  child-chronology: { name: Multi-agency chronology, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
-  adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
-  death-chronology: { name: Multi-agency chronology, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
+  child-chronology: { name: Multi-agency chronology, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: [agency-information, imrs-returned], entries of: chronology, in order of: day }
+  adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: [agency-information, imrs-returned], entries of: chronology, in order of: day }
+  death-chronology: { name: Multi-agency chronology, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: [agency-information, imrs-returned], entries of: chronology, in order of: day }
   exercise-chronology: { name: Multi-agency chronology, review: learning-exercise, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
   child-review-drafts:
     name: Drafts of the review report

@@ -481,8 +481,14 @@ reviews:
             name: Management review
             takes: document
             rule: NA-C-29
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: business-manager
       draft-report:
@@ -847,8 +853,14 @@ reviews:
             name: Management review
             takes: document
             rule: NA-A-04
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the adult seen?" }
         set by case: The date is given in the request.
         day set by: business-manager
       draft-report:
@@ -1128,8 +1140,14 @@ reviews:
             name: Management review
             takes: document
             rule: NA-D-09
-            template: [Author and independence from the case, Response to the terms of reference, Chronology, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
+            template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             for: review
+          chronology:
+            name: Chronology of your agency's involvement
+            hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
+            takes: chronology
+            for: review
+            columns: { day: Date, time: Time, source: Source, event: What happened, meaning: Response or outcome, subject-seen: "Was the person seen?" }
         set by case: The date is given in the request.
         day set by: business-manager
       draft-report:

@@ -10,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.RepeatedRows;
 import org.candour.domain.pathway.Paper;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of several answers merged into one table, earliest first. Undated rows come last, and
- * rows with the same date stay in the order in which the agencies answered.
+ * rows with the same date stay in the order in which the agencies answered. A row that an agency
+ * sends again is listed once.
  *
  * @param columns the column headings, apart from the agency
  * @param empty the number of answers without rows, because they were erased or answered "not known"
@@ -72,6 +74,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
       SeenSubjects subjects) {
     List<GroupSubfield> parts = asked.map(Field::parts).orElse(List.of());
     List<Line> lines = new ArrayList<>();
+    RepeatedRows repeats = new RepeatedRows();
     int empty = 0;
     for (KnownEntry known : from) {
       Value value = known.event().answers().getOrDefault(merge.question(), new Value.NotKnown());
@@ -79,7 +82,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
           instanceof Value.Rows rows) {
         Optional<String> agency = PaperSource.agencyOf(known.event());
         boolean marked = restricted.covers(known.sequence(), merge.question());
-        rows.rows().stream()
+        repeats.additions(agency.orElse(""), rows).stream()
             .map(row -> line(merge, parts, agency, row))
             .forEach(line -> lines.add(marked ? line.restricted() : line));
       } else if (known.event().answers().containsKey(merge.question())) {

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -14,6 +13,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.RepeatedRows;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.family.SeenSubjects;
@@ -66,19 +66,22 @@ public record CaseChronology(
     boolean complete =
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
     RestrictedContent restricted = RestrictedContent.in(view.history());
+    RepeatedRows repeats = new RepeatedRows();
     for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
         complete &= !(view.redacted().contains(known.sequence()) && asksForChronology(view, done));
         List<ChronologyEvent> earlier =
             byAgency.computeIfAbsent(done.agency().orElse(""), agency -> new ArrayList<>());
-        // An agency may send the same event again in a later review.
-        Set<Map<String, Value>> sent =
-            earlier.stream().map(ChronologyEvent::cells).collect(Collectors.toSet());
+
         view.formatter().fields(known.entry()).stream()
             .flatMap(
                 field ->
-                    eventsIn(view, done, field, restricted.covers(known.sequence(), field.id())))
-            .filter(event -> !sent.contains(event.cells()))
+                    eventsIn(
+                        view,
+                        done,
+                        field,
+                        restricted.covers(known.sequence(), field.id()),
+                        repeats))
             .forEach(earlier::add);
       }
     }
@@ -103,7 +106,11 @@ public record CaseChronology(
   }
 
   private static Stream<ChronologyEvent> eventsIn(
-      CaseView view, ProgressEvent.StepDone done, Field field, boolean restricted) {
+      CaseView view,
+      ProgressEvent.StepDone done,
+      Field field,
+      boolean restricted,
+      RepeatedRows repeats) {
     Value answer = done.answers().getOrDefault(field.id(), new Value.NotKnown()).open();
     if (!isChronology(field) || !(answer instanceof Value.Rows table)) {
       return Stream.empty();
@@ -113,7 +120,7 @@ public record CaseChronology(
                 .map(agency -> FrameworkNames.agency(view.framework(), agency))
                 .orElse("The partnership")
             + (restricted ? RestrictedContent.LABEL : "");
-    return table.rows().stream()
+    return repeats.additions(done.agency().orElse(""), table).stream()
         .map(row -> new ChronologyEvent(done.agency().orElse(""), name, field, row));
   }
 

@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.RepeatedRows;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Paper;
@@ -98,6 +99,7 @@ record MergedChronology(PackReviewSnapshot of) {
     List<ChronologyEvent> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
     RestrictedContent restricted = RestrictedContent.in(of.view().history());
+    RepeatedRows repeats = new RepeatedRows();
     boolean withheld = false;
     for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).known()) {
       if (known.isActive()
@@ -105,12 +107,16 @@ record MergedChronology(PackReviewSnapshot of) {
           && done.review().equals(of.review().review())) {
         for (Field field : chronologies(done.step())) {
           from.add(known.sequence());
-          withheld |=
-              restricted.covers(known.sequence(), field.id())
-                  && entries(done, field, true).isEmpty();
-
+          boolean marked = restricted.covers(known.sequence(), field.id());
+          Value.Rows rows = rows(done, field);
+          withheld |= marked && rows.rows().isEmpty();
           if (!of.takenBack().contains(known.sequence())) {
-            entries.addAll(entries(done, field, restricted.covers(known.sequence(), field.id())));
+            String agency = done.agency().orElse("");
+            String name =
+                done.agency().map(of::agency).orElse("") + (marked ? RestrictedContent.LABEL : "");
+            repeats
+                .additions(agency, rows)
+                .forEach(row -> entries.add(new ChronologyEvent(agency, name, field, row)));
           }
         }
       }
@@ -136,14 +142,11 @@ record MergedChronology(PackReviewSnapshot of) {
         .toList();
   }
 
-  private List<ChronologyEvent> entries(StepDone done, Field field, boolean restricted) {
-    String agency =
-        done.agency().map(of::agency).orElse("") + (restricted ? RestrictedContent.LABEL : "");
-    return Optional.ofNullable(done.answers().get(field.id())).map(Value::open).stream()
-        .filter(Value.Rows.class::isInstance)
-        .flatMap(rows -> ((Value.Rows) rows).rows().stream())
-        .map(entry -> new ChronologyEvent(done.agency().orElse(""), agency, field, entry))
-        .toList();
+  private static Value.Rows rows(StepDone done, Field field) {
+    return done.answers().getOrDefault(field.id(), new Value.NotKnown()).open()
+            instanceof Value.Rows rows
+        ? rows
+        : new Value.Rows(List.of());
   }
 
   /** Readers may know different things of the subjects, which the bold rows and the heads show. */
