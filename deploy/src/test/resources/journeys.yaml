@@ -43,7 +43,7 @@ answers:
   ^Progress$: (Done|Complete).*
 choose: [I have told them today]
 press first: [Add a family or household member, Recommendations and actions, Record attendance]
-press otherwise: [Back to the return, "Appoint .*", Save attendance, ".*: Ye.* Ze.*", Add a practitioner, "Remind: .*", Arrange a learning event, Name the family contact, Add recommendations and actions, Ye.* Ze.*]
+press otherwise: [Save and go back to the return, "Appoint .*", Save attendance, ".*: Ye.* Ze.*", Add a practitioner, "Remind: .*", Arrange a learning event, Name the family contact, Add recommendations and actions, Ye.* Ze.*]
 
 journeys:
   stockport-learning-review:

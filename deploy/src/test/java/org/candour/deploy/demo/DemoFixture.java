@@ -156,6 +156,11 @@ public class DemoFixture extends TestNode implements AutoCloseable {
         .isEmpty();
   }
 
+  /** Runs the only script in a test's file, and returns the reference of its case. */
+  public String runScript(PartnershipId partnership, String name) {
+    return run(partnership, DemoDataFiles.read(name).get(0).path("lines"));
+  }
+
   @Override
   public void close() {
     installation.close();

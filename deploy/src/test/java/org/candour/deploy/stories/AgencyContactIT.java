@@ -73,7 +73,7 @@ class AgencyContactIT extends AbstractUserStory {
     tom.reads("14 February 2025", "An officer called");
     tom.presses("Save entries");
     tom.reads("The chronology has been saved");
-    tom.follows("Back to the return");
+    tom.presses("Save and go back to the return");
   }
 
   /** Fills the template with two entries and saves it with an independent library. */

@@ -19,7 +19,7 @@ import org.candour.web.common.form.AnswerLine;
  * Who the case is about.
  *
  * @param people the subject and their brothers and sisters
- * @param adults the other relatives and the addresses, which are folded away
+ * @param adults the other relatives
  * @param details the other case details that the reader may see
  */
 public record PeopleConcerned(List<Person> people, List<Person> adults, List<AnswerLine> details) {
@@ -38,6 +38,11 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
       group.add(person(member, view));
     }
     return new PeopleConcerned(people, adults, details(view));
+  }
+
+  /** Returns the subjects and children, and then the adults. */
+  public List<Person> everyone() {
+    return Stream.concat(people.stream(), adults.stream()).toList();
   }
 
   private static Optional<Person> subject(SubjectView each, CaseView view) {

@@ -45,6 +45,13 @@ public class ChronologyController extends AbstractPageController {
           "",
           "This entry was changed or removed in another tab or by someone else. Your version is below. Add it if it is still needed");
 
+  private static final FieldError ENTRY_TYPED =
+      FieldError.input(
+          "", "You have typed an entry. Add it, or clear it if you have nothing to add");
+
+  /** The action that leaves for the return, and adds any entry that has been typed. */
+  private static final String BACK = "back";
+
   private static final int MAX_ATTEMPTS = 4;
 
   @Inject ReturnService returnService;
@@ -90,7 +97,14 @@ public class ChronologyController extends AbstractPageController {
     return switch (data.text("do")) {
       case "remove" ->
           execute(data, current -> current.replace(data.text(EDITED_ENTRY), List.of()));
-      case "none" -> execute(data, current -> current.save(new Value.Nil()));
+      case "none" ->
+          DraftChronology.isTyped(data)
+              ? flow(draft.get(), "").reject(data, List.of(ENTRY_TYPED))
+              : execute(data, current -> current.save(new Value.Nil()));
+      case BACK ->
+          DraftChronology.isTyped(data)
+              ? saveEntry(draft.get(), data)
+              : PageResponses.redirectTo(ReturnPage.url(view));
       default -> saveEntry(draft.get(), data);
     };
   }
@@ -137,7 +151,7 @@ public class ChronologyController extends AbstractPageController {
         .submit(
             data,
             options -> saveWithRetry(draft, edited, change, options),
-            url(draft.view()),
+            data.is("do", BACK) ? ReturnPage.url(draft.view()) : url(draft.view()),
             FlashMessage.CHRONOLOGY);
   }
 

@@ -28,7 +28,7 @@ public record ChronologyPage(
     String hint,
     String message,
     String action,
-    String back,
+    EarlierEntries earlier,
     List<String> heads,
     List<Row> rows,
     Pager pager,
@@ -60,7 +60,7 @@ public record ChronologyPage(
         draft.field().hint().orElse(""),
         draft.summary(),
         address + PATH,
-        address,
+        EarlierEntries.of(draft.view()),
         draft.field().parts().stream().map(part -> part.field().label()).toList(),
         editedEntry.isEmpty() ? rows.rows() : List.of(),
         Pager.of(rows, address + PATH + "?page="),
@@ -82,8 +82,11 @@ public record ChronologyPage(
 
   /** Formats an entry as cells, in the order of the question's columns. */
   public static List<String> cells(Field field, Map<String, Value> entry) {
-    return field.parts().stream()
-        .map(GroupSubfield::field)
+    return cells(field.parts().stream().map(GroupSubfield::field).toList(), entry);
+  }
+
+  static List<String> cells(List<Field> columns, Map<String, Value> entry) {
+    return columns.stream()
         .map(part -> Optional.ofNullable(entry.get(part.id())).map(part::displayText).orElse(""))
         .toList();
   }

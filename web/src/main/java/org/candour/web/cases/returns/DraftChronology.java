@@ -15,6 +15,7 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.proof.ByteString;
+import org.candour.web.common.form.FormData;
 
 /** The chronology of a draft return, which several users may edit concurrently. */
 record DraftChronology(ReturnView view, PathwayQuestion question) {
@@ -73,6 +74,14 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
   WhoSeenControl whoSeen() {
     return new WhoSeenControl(
         Chronology.asksWhoSeen(field()) ? view.inCase().seenSubjects() : SeenSubjects.NONE);
+  }
+
+  /** Whether anything has been typed or selected in the form for an entry. */
+  static boolean isTyped(FormData data) {
+    return data.fields().entrySet().stream()
+        .filter(field -> field.getKey().startsWith(ChronologyPage.ENTRY))
+        .flatMap(field -> field.getValue().stream())
+        .anyMatch(value -> !value.isBlank());
   }
 
   /** Summarises how much has been entered. */

@@ -42,6 +42,8 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.common.savedforms.FormDrafts;
+import org.candour.web.common.savedforms.UnsentDrafts;
 
 /**
  * The page of an agency's return, which several users can save as a draft, and which can then be
@@ -59,6 +61,7 @@ public class ReturnController extends AbstractTaskController {
   @Inject ReturnService returnService;
   @Inject HomeService homeService;
   @Inject AttachmentService attachments;
+  @Inject FormDrafts drafts;
 
   /** The page of a long chronology that has been sent. */
   @QueryParam("page")
@@ -180,6 +183,7 @@ public class ReturnController extends AbstractTaskController {
     }
     return flow(form)
         .controls(ReturnForm.MANAGER)
+        .check(unsent(form.view())::check)
         .ifValid(form.formData(), () -> save(form, () -> requestApproval(reload(form))));
   }
 
@@ -195,6 +199,10 @@ public class ReturnController extends AbstractTaskController {
     Optional<FieldError> missingOption = form.missingOption();
     if (missingOption.isPresent()) {
       return flow(form).reject(data, List.of(missingOption.get()));
+    }
+    List<FieldError> leftBehind = unsent(form.view()).check(data);
+    if (!leftBehind.isEmpty()) {
+      return flow(form).reject(data, leftBehind);
     }
     boolean warnsOfBlanks =
         data.is("do", "send")
@@ -253,19 +261,24 @@ public class ReturnController extends AbstractTaskController {
     return new FormPage(
         "returns/return.vm",
         layout(view, title),
-        ReturnPage.of(view, files(view), form.data(), form.errors(), now(), chronologyPage));
+        ReturnPage.of(
+            view, files(view), unsent(view), form.data(), form.errors(), now(), chronologyPage));
   }
 
   private FormPage nilPage(ReturnView view, Option option) {
     return new FormPage(
         "returns/nil.vm",
         layout(view, "Send a nil return?"),
-        NilReturnPage.of(view, option, files(view)));
+        NilReturnPage.of(view, option, files(view), unsent(view)));
   }
 
   private Page layout(ReturnView view, String title) {
     return CaseHeader.forSoleRequest(
         CaseHeader.subpage(view.inCase(), title), view.inCase(), homeService);
+  }
+
+  private UnsentDrafts unsent(ReturnView view) {
+    return drafts.below(view.inCase().caller().user(), ReturnPage.url(view));
   }
 
   private List<FileView> files(ReturnView view) {
@@ -284,7 +297,7 @@ public class ReturnController extends AbstractTaskController {
    *
    * @param subject the name and date of birth of the person that the request is about
    * @param options the types of nil return
-   * @param hasDraft whether any answer has been saved, which will not be sent
+   * @param hasDraft whether anything has been saved or typed, which will not be sent
    * @param files the names of the attached files, which will be sent
    */
   public record NilReturnPage(
@@ -295,14 +308,15 @@ public class ReturnController extends AbstractTaskController {
       List<String> files,
       String action) {
 
-    static NilReturnPage of(ReturnView view, Option option, List<FileView> files) {
+    static NilReturnPage of(
+        ReturnView view, Option option, List<FileView> files, UnsentDrafts unsent) {
       return new NilReturnPage(
           CaseSubject.of(view.inCase().assessment().facts()).displayText(),
           view.agencyName(),
           view.agencyReturn().nilResponses().stream()
               .map(nil -> new Question.Pick(nil.id(), nil.label(), nil.equals(option)))
               .toList(),
-          !view.answers().isEmpty(),
+          !view.answers().isEmpty() || !unsent.pages().isEmpty(),
           files.stream().map(FileView::name).toList(),
           ReturnPage.url(view));
     }

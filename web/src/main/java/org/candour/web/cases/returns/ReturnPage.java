@@ -27,13 +27,16 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.PeopleConcerned;
 import org.candour.web.cases.RequestOptions;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.form.Question.Pick;
+import org.candour.web.common.savedforms.UnsentDrafts;
 import org.candour.web.reviews.documents.StepDocuments;
 
 /**
@@ -64,6 +67,7 @@ public record ReturnPage(
    *
    * @param task the name of the task; empty if it is a return
    * @param subject the name and date of birth of the person that the request is about
+   * @param people whom to search for, as far as the user may see; none if it is not a return
    * @param readers who will be able to read the return; empty if the page of the request says so
    * @param due the deadlines and the period to cover, as text; lateness is stated but blocks
    *     nothing
@@ -73,6 +77,7 @@ public record ReturnPage(
       String reference,
       String task,
       String subject,
+      List<PeopleConcerned.Person> people,
       List<String> readers,
       String agency,
       List<String> due,
@@ -90,6 +95,7 @@ public record ReturnPage(
    * @param options the options to choose from when sending; empty if there is only one
    * @param chronology the requested chronology and its progress; empty if none is requested
    * @param saved who last saved it, and when; empty until it is saved
+   * @param unsent the pages of the return on which the user has typed something without adding it
    */
   public record Draft(
       List<String> unanswered,
@@ -99,7 +105,8 @@ public record ReturnPage(
       List<ChronologyLine> chronology,
       String chronologySeen,
       String shown,
-      String saved) {
+      String saved,
+      List<Link> unsent) {
 
     /** Returns whether any question is shown under this option. */
     public boolean hasQuestionsFor(String option) {
@@ -137,6 +144,7 @@ public record ReturnPage(
   static ReturnPage of(
       ReturnView view,
       List<FileView> files,
+      UnsentDrafts unsent,
       FormData formData,
       List<FieldError> errors,
       Instant now,
@@ -147,7 +155,7 @@ public record ReturnPage(
     return new ReturnPage(
         request(view, now),
         new Links(url(view), address, address + "/history"),
-        draft(new ReturnForm(view, formData), errors),
+        draft(new ReturnForm(view, formData), unsent, errors),
         ManagerApprovalPanel.of(view),
         files.stream().map(file -> fileLine(view, file, address)).toList(),
         StepDocuments.of(
@@ -183,6 +191,7 @@ public record ReturnPage(
         view.inCase().reference(),
         view.isReturn() ? "" : view.duty().taskName(),
         CaseSubject.of(view.inCase().assessment().facts()).displayText(),
+        view.isReturn() ? PeopleConcerned.of(view.inCase()).everyone() : List.of(),
         view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed()
             ? List.of()
             : view.readers(),
@@ -200,7 +209,7 @@ public record ReturnPage(
         view.text().orElse(""));
   }
 
-  private static Draft draft(ReturnForm form, List<FieldError> errors) {
+  private static Draft draft(ReturnForm form, UnsentDrafts unsent, List<FieldError> errors) {
     ReturnView view = form.view();
     boolean sending = form.formData().is("do", "send") && errors.isEmpty();
     return new Draft(
@@ -211,7 +220,8 @@ public record ReturnPage(
         DraftChronology.of(view).map(draft -> chronology(draft, form, errors)).stream().toList(),
         DraftChronology.seenVersion(view),
         form.edits().shown(),
-        saved(view));
+        saved(view),
+        unsent.pages());
   }
 
   private static List<Pick> options(ReturnForm form) {
@@ -352,7 +362,7 @@ public record ReturnPage(
                 ? " (optional)"
                 : ""),
         draftChronology.field().hint().orElse(""),
-        draftChronology.summary(),
+        (EarlierEntries.of(form.view()).prompt() + " " + draftChronology.summary()).strip(),
         FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), errors));
   }
 

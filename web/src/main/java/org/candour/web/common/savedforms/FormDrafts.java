@@ -113,6 +113,11 @@ public class FormDrafts {
         new FormDraftRow.Content(token.page(), form.title(), answers.toStore()));
   }
 
+  /** Returns the user's drafts on the pages below a URL. */
+  public UnsentDrafts below(TenantUser user, String url) {
+    return UnsentDrafts.below(url, drafts.of(user, id -> true));
+  }
+
   /** Deletes the draft of a form that has been accepted. */
   void complete(PersonId account, DraftToken token) {
     TenantUser user = partnerships.signedIn(token.partnership(), account);

@@ -1,5 +1,6 @@
 package org.candour.web.cases.returns;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,6 +22,7 @@ import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImporter;
+import org.candour.application.people.auth.SavedForm;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
@@ -32,10 +34,16 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Pager;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
+import org.candour.web.common.savedforms.UnsentDrafts;
+import org.jsoup.Connection;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.FormElement;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -107,12 +115,72 @@ class ChronologyPagesTest {
         rendered(
             "returns/return.vm",
             ReturnPage.of(
-                view, List.of(), form.formData(), List.<FieldError>of(), CasePageFixture.NOW, 1));
+                view,
+                List.of(),
+                UnsentDrafts.NONE,
+                form.formData(),
+                List.<FieldError>of(),
+                CasePageFixture.NOW,
+                1));
     assertTrue(html.contains("Write the chronology"), html);
     assertFalse(html.contains("name=\"answer-chronology"), html);
     assertEquals(
         Map.of("chronology", new Value.Rows(List.of(EARLY))),
         ((ReturnCommand.SendReturn) form.send()).answers());
+  }
+
+  @Test
+  void are_left_by_a_button_that_knows_whether_an_entry_is_typed() {
+    Element form =
+        Jsoup.parse(list(rows(new Value.Text("")), ""))
+            .selectFirst("form:has([name=do][value=back])");
+    FormData untouched = FormData.empty();
+    for (Connection.KeyVal field : ((FormElement) form).formData()) {
+      untouched = untouched.with(field.key(), field.value());
+    }
+
+    assertFalse(DraftChronology.isTyped(untouched));
+    assertTrue(DraftChronology.isTyped(untouched.with("entry-event", "Bruise on the ear")));
+  }
+
+  @Test
+  void name_each_column_in_its_cells_for_a_phone() {
+    assertThat(
+            Jsoup.parse(list(rows(new Value.Rows(List.of(EARLY))), ""))
+                .select(".cd-table--stacked td[data-label]"))
+        .extracting(cell -> cell.attr("data-label") + ": " + cell.text())
+        .containsExactly("Date: 1 January 2026", "What happened: Not seen");
+  }
+
+  @Test
+  void hold_up_the_return_while_an_entry_is_only_a_draft() {
+    ReturnView view = asking(new Value.Text(""));
+    String url = ReturnPage.url(view);
+    UnsentDrafts unsent = UnsentDrafts.below(url, List.of(draftAt(url + "/chronology")));
+    String html =
+        rendered(
+            "returns/return.vm",
+            ReturnPage.of(
+                view, List.of(), unsent, FormData.empty(), List.of(), CasePageFixture.NOW, 1));
+
+    assertThat(html).contains(url + "/chronology?kept=draft-1", "name=\"leave-unsent\"");
+    assertThat(unsent.check(FormData.empty())).hasSize(1);
+    assertThat(unsent.check(TestPageRenderer.formData("leave-unsent", "yes"))).isEmpty();
+    assertThat(
+            UnsentDrafts.below(url, List.of(draftAt(url), draftAt(url + "-2/chronology")))
+                .check(FormData.empty()))
+        .isEmpty();
+  }
+
+  private static SavedForm draftAt(String address) {
+    return new SavedForm(
+        new PartnershipId("here"),
+        "draft-1",
+        CasePageFixture.NOW,
+        CasePageFixture.NOW,
+        address,
+        "Events",
+        Map.of());
   }
 
   @Test
@@ -188,7 +256,7 @@ class ChronologyPagesTest {
                 "",
                 "",
                 "/a",
-                "/b",
+                new EarlierEntries(List.of(), List.of()),
                 List.of(),
                 List.of(),
                 pager,

@@ -14,6 +14,7 @@ import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.UnsentDrafts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,14 @@ class ReturnApprovalPagesTest {
   private static String page(ManagerApprovalPanel approval) {
     ReturnView returnView = ReturnViewFixture.any();
     ReturnPage plain =
-        ReturnPage.of(returnView, List.of(), FormData.empty(), List.of(), CasePageFixture.NOW, 1);
+        ReturnPage.of(
+            returnView,
+            List.of(),
+            UnsentDrafts.NONE,
+            FormData.empty(),
+            List.of(),
+            CasePageFixture.NOW,
+            1);
     ReturnPage shown = RecordCopy.with(plain, "approval", approval);
     FormFlow page = flowOf("returns/return.vm", shown);
     return TestPageRenderer.html(page.show(TestPageRenderer.formData("manager", "pat")));

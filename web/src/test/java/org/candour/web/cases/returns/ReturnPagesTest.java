@@ -39,6 +39,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FieldFingerprints;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.UnsentDrafts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,8 @@ class ReturnPagesTest {
     FormFlow page =
         flowOf(
             "returns/return.vm",
-            ReturnPage.of(view, List.of(), data, errors, CasePageFixture.NOW, 1));
+            ReturnPage.of(
+                view, List.of(), UnsentDrafts.NONE, data, errors, CasePageFixture.NOW, 1));
     return TestPageRenderer.html(page.reject(data, errors));
   }
 
@@ -133,7 +135,13 @@ class ReturnPagesTest {
 
   private static List<String> dueLines(CaseView view, StepStatus step) {
     return ReturnPage.of(
-            of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW, 1)
+            of(view, step),
+            List.of(),
+            UnsentDrafts.NONE,
+            FormData.empty(),
+            List.of(),
+            CasePageFixture.NOW,
+            1)
         .request()
         .due();
   }
@@ -201,7 +209,17 @@ class ReturnPagesTest {
 
   @Test
   void show_a_task_that_follows_a_decision_under_its_own_name() {
-    ReturnView task = returns().filter(view -> !view.isReturn()).findFirst().orElseThrow();
+    ReturnView task =
+        asking()
+            .map(CasePageFixture::view)
+            .flatMap(
+                view ->
+                    view.assessment().reviews().get(0).steps().stream()
+                        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+                        .map(step -> of(view, step)))
+            .filter(view -> !view.isReturn())
+            .findFirst()
+            .orElseThrow();
 
     assertThat(render(task, FormData.empty(), List.of()))
         .contains(task.duty().taskName() + "</h1>", "Send reply")
@@ -284,7 +302,14 @@ class ReturnPagesTest {
     String html =
         rendered(
             "returns/return.vm",
-            ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW, 1));
+            ReturnPage.of(
+                of(view),
+                files,
+                UnsentDrafts.NONE,
+                FormData.empty(),
+                List.of(),
+                CasePageFixture.NOW,
+                1));
     assertTrue(html.contains(">Remove<"), html);
     for (JournalEntry entry : view.history()) {
       assertEquals(
