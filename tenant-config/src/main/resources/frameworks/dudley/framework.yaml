@@ -17,6 +17,7 @@ changes: >-
   A management review asks for its chronology on the form, and no longer in the Word template, so that it is merged with the others.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
+  The involved agencies can be asked to check the facts in a full review's draft report.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -765,7 +766,7 @@ reviews:
             takes: document
             rule: DU-M-06
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [rapid-review-meeting]
+            comments from: [rapid-review-meeting, each involved agency]
         set by case: The date is agreed with the author.
         day set by: business-manager
       practice-sign-off:
@@ -1446,7 +1447,7 @@ reviews:
             takes: document
             rule: DU-M-09
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [sar-panel, sar-committee]
+            comments from: [sar-panel, sar-committee, each involved agency]
           review-summary:
             name: Summary report
             takes: document

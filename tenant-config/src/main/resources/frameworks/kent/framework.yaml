@@ -16,6 +16,7 @@ changes: >-
   A management review asks for its chronology on the form, and no longer in the Word template, so that it is merged with the others.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
+  The involved agencies can be asked to check the facts in a full review's draft report.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -874,7 +875,7 @@ reviews:
             takes: document
             rule: KE-G-12
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [rapid-review-group]
+            comments from: [rapid-review-group, each involved agency]
         set by case: The date is agreed with the author.
         day set by: partnership-manager
       report-sign-off:
@@ -1471,7 +1472,7 @@ reviews:
             takes: document
             rule: KE-G-12
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [practice-review-group]
+            comments from: [practice-review-group, each involved agency]
         set by case: The date is agreed with the author.
         day set by: partnership-manager
       report-sign-off:

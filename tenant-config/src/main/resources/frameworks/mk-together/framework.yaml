@@ -20,6 +20,7 @@ changes: >-
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   A rapid review that chooses a Collaborative Learning Exercise now opens one. We assume that the chair of the Review Group need not accept it again.
+  The involved agencies can be asked to check the facts in a full review's draft report.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -1440,7 +1441,7 @@ reviews:
             cites: Handbook, Review terms of reference
             level: refuse
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [review-group]
+            comments from: [review-group, each involved agency]
         set by case: The date is agreed with the author.
         day set by: mk-together-team
       final-report:
@@ -2033,7 +2034,7 @@ reviews:
             takes: document
             rule: MK-M-06
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [review-group]
+            comments from: [review-group, each involved agency]
         set by case: The date is agreed with the author.
         day set by: mk-together-team
       final-report:
@@ -2071,7 +2072,7 @@ reviews:
         cites: Suggested practice, Cases that cross a boundary
         level: refuse
         asks:
-          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [review-group] }
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [review-group, each involved agency] }
         set by case: The date follows the domestic homicide review.
       joint-sign-off:
         decision: Sign-off of the joint report
@@ -2533,7 +2534,7 @@ reviews:
             takes: document
             rule: MK-M-06
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [review-group, dhr-panel]
+            comments from: [review-group, dhr-panel, each involved agency]
         set by case: The date is agreed with the author.
         day set by: mk-together-team
       final-report:

@@ -16,6 +16,7 @@ changes: >-
   A chronology no longer asks whether an event is key.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
+  The involved agencies can be asked to check the facts in a full review's draft report.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -685,7 +686,7 @@ reviews:
             takes: document
             rule: ST-G-02
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [learning-and-improvement-panel, safeguarding-board]
+            comments from: [learning-and-improvement-panel, safeguarding-board, each involved agency]
         set by case: The date is agreed with the author.
         day set by: [board-chair, board-administrator]
       scr-conducted:
@@ -963,7 +964,7 @@ reviews:
             hint: Set out the key findings, any good practice, and what practice needs to change and how.
             takes: document
             template: [Terms of reference, Summary of the case, Key findings, Good practice, Recommendations]
-            comments from: [learning-and-improvement-panel]
+            comments from: [learning-and-improvement-panel, each involved agency]
         set by case: The date is agreed with the author.
         day set by: [learning-and-improvement-panel, board-administrator]
       malr-sign-off:

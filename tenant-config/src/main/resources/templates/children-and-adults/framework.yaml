@@ -506,7 +506,7 @@ reviews:
             takes: document
             rule: NA-C-21
             template: [Introduction and method, The child and family, What happened, Views of the family and practitioners, Analysis of systemic or underlying reasons, Good practice, Summary of recommended improvements]
-            comments from: [safeguarding-partners]
+            comments from: [safeguarding-partners, each involved agency]
         set by case: The date is agreed with the author.
         day set by: business-manager
       report-sign-off:
@@ -878,7 +878,7 @@ reviews:
             takes: document
             rule: NA-A-03
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [adults-board]
+            comments from: [adults-board, each involved agency]
         set by case: The date is agreed with the author.
         day set by: business-manager
       report-sign-off:
@@ -926,7 +926,7 @@ reviews:
         cites: Suggested practice, Cases that cross a boundary
         level: refuse
         asks:
-          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [adults-board] }
+          joint-review-report: { name: Joint review report, takes: document, rule: SP-G-03, comments from: [adults-board, each involved agency] }
         clock: Report due
         limits: [{ rule: NA-A-09, within: 6 months, of: decision, target: yes }]
       joint-sign-off:
@@ -1165,7 +1165,7 @@ reviews:
             takes: document
             rule: NA-D-09
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [community-safety]
+            comments from: [community-safety, each involved agency]
         set by case: The date is agreed with the author.
         day set by: business-manager
       report-sign-off:

@@ -41,6 +41,7 @@ public record DocumentService(
     List<String> headings = document.document().rules().template();
     return document
         .latest()
+        .filter(latest -> !all.onlyChecksFacts(document))
         .filter(latest -> !headings.isEmpty() && latest.state() == FileView.State.OPENS)
         .flatMap(
             latest ->
@@ -58,7 +59,7 @@ public record DocumentService(
     CaseView view = all.caseView();
     return document
         .latest()
-        .filter(latest -> latest.state() == FileView.State.OPENS)
+        .filter(latest -> latest.state() == FileView.State.OPENS && !all.onlyChecksFacts(document))
         .filter(
             latest ->
                 latest.status() == DocumentView.Status.DRAFT

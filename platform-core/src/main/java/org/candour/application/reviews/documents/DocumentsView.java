@@ -25,6 +25,14 @@ public record DocumentsView(
     return PersonNames.nameOf(names, entry.metadata().by().person());
   }
 
+  /** Whether the user has the document only because their agency was asked to check it. */
+  public boolean onlyChecksFacts(DocumentView document) {
+    return !document.mayManage()
+        && document.rounds().isEmpty()
+        && !caseView.reads(document.review())
+        && document.factCheck().checks().stream().anyMatch(FactCheckView.AgencyCheck::own);
+  }
+
   public boolean canCommentForAgencies() {
     return caseView.caller().canActForOthers();
   }

@@ -55,16 +55,21 @@ public class DocumentController extends AbstractTaskController {
 
   @GET
   public Response page() {
-    return flow(open()).show();
+    DocumentsView documents = open();
+    return flow(documents)
+        .show(
+            documents.find(review, document).map(FactCheckForm::initial).orElse(FormData.empty()));
   }
 
-  /** Circulates, answers or comments, according to the {@code do} field. */
+  /** Sends a draft, answers or comments, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
     FormFlow flow = flow(open()).reloading(() -> flow(open()));
     return switch (data.text("do")) {
       case "circulate" -> circulate(flow, data);
+      case FactCheckForm.PROPOSE, FactCheckForm.SEND, FactCheckForm.DECLINE ->
+          factCheck(flow, data);
       case "answer" -> answer(flow, data);
       default -> comment(flow, data);
     };
@@ -88,6 +93,18 @@ public class DocumentController extends AbstractTaskController {
                     data,
                     options -> execute(command.get(), options),
                     after -> redirect(after, FlashMessage.DRAFT_CIRCULATED)));
+  }
+
+  private Response factCheck(FormFlow flow, FormData data) {
+    int version = numberOrZero(data.text("version"));
+    return thenNextTask(
+        () ->
+            FactCheckForm.declare(flow, data)
+                .submit(
+                    data,
+                    options ->
+                        execute(FactCheckForm.command(data, review, document, version), options),
+                    after -> redirect(after, FactCheckForm.confirmation(data))));
   }
 
   private Response answer(FormFlow flow, FormData data) {

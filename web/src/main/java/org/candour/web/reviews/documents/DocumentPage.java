@@ -49,7 +49,8 @@ public record DocumentPage(
     List<CirculateForm> circulate,
     List<ReplyForm> reply,
     List<CommentLine> comments,
-    List<String> noComments) {
+    List<String> noComments,
+    FactCheckSection factCheck) {
 
   /** A circulation for comment. */
   public record Circulation(String summary, String message, String awaited) {}
@@ -126,7 +127,8 @@ public record DocumentPage(
         document.comments().stream()
             .filter(comment -> comment.event().nothing())
             .map(comment -> by(all, comment))
-            .toList());
+            .toList(),
+        FactCheckSection.of(all, document));
   }
 
   private static boolean isDraft(DocumentView.Version version) {

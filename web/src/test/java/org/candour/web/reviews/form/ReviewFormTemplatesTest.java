@@ -14,6 +14,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FormFrame;
 import org.candour.web.reviews.documents.DocumentPage;
+import org.candour.web.reviews.documents.FactCheckSection;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +46,8 @@ class ReviewFormTemplatesTest {
             List.of(),
             List.of(),
             List.of(comment),
-            List.of());
+            List.of(),
+            FactCheckSection.NONE);
 
     assertThat(rendered("documents/document.vm", page))
         .containsSubsequence(
