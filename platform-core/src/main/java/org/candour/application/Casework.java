@@ -25,6 +25,7 @@ import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.protections.ProtectionService;
 import org.candour.application.cases.referral.ReferralInboxService;
+import org.candour.application.cases.returns.CaseContactService;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.underway.UnderWayService;
@@ -259,6 +260,12 @@ public class Casework {
   @Produces
   public ReturnService returns() {
     return new ReturnService(runner, queries);
+  }
+
+  /** Returns the service for adding the contact that an agency's work lacks. */
+  @Produces
+  public CaseContactService caseContacts() {
+    return new CaseContactService(runner, queries);
   }
 
   /** Returns the service for requesting and chasing agency returns. */

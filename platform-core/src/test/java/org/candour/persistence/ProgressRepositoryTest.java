@@ -131,6 +131,8 @@ class ProgressRepositoryTest {
         List.of(OWNER.owing(Set.of("post:other")), NOW.plusSeconds(60), 5));
     questions.put("TaskRepository.ofKinds", List.of(OWNER, List.of(Kind.APPROVE), NOW, 5));
     questions.put("TaskRepository.atStep", List.of(OWNER, REVIEW.type(), TASKS.get(0).step(), 5));
+    questions.put(
+        "TaskRepository.owedBy", List.of(Optional.empty(), OWNER.responsibleParty(), NOW, 5));
     questions.put("TaskRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
     questions.put(
         "ProgressRepository.matching", List.of(OWNER, CaseFilter.all(), ReviewFilter.NONE, 0L, 5));

@@ -44,6 +44,7 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.tasks.NoticeBatch;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.UnheldWork;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.validation.Journal;
@@ -114,6 +115,7 @@ public record CaseView(
    * @param authorOnly the sequence numbers of answers that only their authors may correct
    * @param tasks what they and others have to do
    * @param reviewerOf the reviews to which they are appointed
+   * @param unheld the work that no one can do; empty outside the business unit
    */
   public record Permissions(
       List<AssignedTask> assignedTasks,
@@ -122,8 +124,8 @@ public record CaseView(
       AccessManagement accessManagement,
       List<VisibleTask> tasks,
       List<VisibleChallenge> challenges,
-      List<String> reviewerOf) {
-    /** Creates those of someone who is not a reviewer. */
+      List<String> reviewerOf, List<UnheldWork> unheld) {
+    /** Creates those of someone who is not a reviewer, and is told of no unheld work. */
     public Permissions(
         List<AssignedTask> assignedTasks,
         List<AssignedTask> reportOnly,
@@ -131,11 +133,12 @@ public record CaseView(
         AccessManagement accessManagement,
         List<VisibleTask> tasks,
         List<VisibleChallenge> challenges) {
-      this(assignedTasks, reportOnly, authorOnly, accessManagement, tasks, challenges, List.of());
+      this(assignedTasks, reportOnly, authorOnly, accessManagement, tasks, challenges, List.of(), List.of());
     }
 
     public Permissions {
       reviewerOf = LazyList.orCopy(reviewerOf);
+unheld = LazyList.orCopy(unheld);
 
       tasks = LazyList.orCopy(tasks);
       challenges = LazyList.orCopy(challenges);

@@ -88,7 +88,7 @@ public record CaseViewBuilder(RequestContext request) {
             accessManagement(caseFile, current),
             new LazyList<>(() -> VisibleTask.among(tasks, caseFile, whole, visible, person)),
             new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)),
-            new LazyList<>(() -> reviewsLedBy(person, caseFile, current)));
+            new LazyList<>(() -> reviewsLedBy(person, caseFile, current)), new LazyList<>(() -> visible.toDeclare().isEmpty() ? UnheldCaseWork.of(request, caseFile, whole, tasks) : List.of()));
 
     return new CaseView(
         request.caller(),

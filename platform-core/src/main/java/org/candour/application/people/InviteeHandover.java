@@ -9,16 +9,20 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.WaitingWorkNotifier;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.InvitationEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.PeopleEngine;
 import org.candour.engine.access.Parties;
 import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.tasks.UnheldWork;
 
 /** Gives a person who accepts an invitation the cases in which they were named as a contact. */
 record InviteeHandover(PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
@@ -54,6 +58,14 @@ record InviteeHandover(PartnershipId partnership, Store.Tx tx, PartnershipData d
       entries.append(subject, row.id(), before, List.of(joined));
       data.cases().markChanged(row.id());
       entries.reproject(row.id(), data.journal(subject, row.id()));
+      new WaitingWorkNotifier(new MailEnqueuer(partnership, tx, data, now))
+          .enqueue(
+              joined.person(),
+              Set.of(new Owner.OfAgency(joined.agency(), "").code()),
+              owed ->
+                  owed.caseId().equals(row.id())
+                      && owed.source() == UnheldWork.Source.TASK
+                      && !owed.isReturn());
     }
   }
 }

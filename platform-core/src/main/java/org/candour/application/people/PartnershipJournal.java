@@ -20,6 +20,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
+import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.people.auth.SessionRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -136,8 +137,15 @@ public record PartnershipJournal(
             .append(Ids.ofPartnership(partnership), entries, journal.head(), framework);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    PartnershipData.StoredJournal after =
-        projected(journal, new PartnershipData.StoredJournal(all, head));
+    PartnershipData.StoredJournal after = new PartnershipData.StoredJournal(all, head);
+    Roster rosterBefore = PeopleEngine.roster(journal.entries(), Instant.MAX);
+    Roster rosterAfter = PeopleEngine.roster(all, Instant.MAX);
+    project(rosterBefore, rosterAfter);
+    new VacancyHandover(new MailEnqueuer(partnership, tx, data, now), framework)
+        .complete(
+            rosterBefore,
+            rosterAfter,
+            entries.stream().anyMatch(entry -> entry.event() instanceof InvitationAccepted));
     for (JournalEntry entry : entries) {
       if (entry.event() instanceof InvitationAccepted accepted) {
         new InviteeHandover(partnership, tx, data, now).complete(accepted, after.entries());

@@ -303,6 +303,20 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
+  public List<Owed> owedBy(
+      PartnershipId partnership,
+      Optional<AccessScope> scope,
+      Set<String> owners,
+      Instant now,
+      int maximum) {
+    Condition current = Condition.current(now);
+    return owners.isEmpty()
+        ? List.of()
+        : new OwedWorkSql(sql, partnership, scope, maximum)
+            .of(owners, current.text(), current.values());
+  }
+
+  @Override
   public long countOverdueReturns(
       PartnershipId partnership, AccessScope scope, Instant now, long maximum) {
     List<Object> values =

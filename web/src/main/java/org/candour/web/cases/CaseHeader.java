@@ -17,6 +17,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UnheldWarning;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
 
@@ -42,7 +43,8 @@ public record CaseHeader(
     String setAside,
     String protections,
     List<String> guidance,
-    ChallengeList challenges) {
+    ChallengeList challenges,
+    List<UnheldWarning> unheld) {
 
   /**
    * Builds the header of a page.
@@ -63,7 +65,8 @@ public record CaseHeader(
         view.canSetAsideNow() ? base + "/set-aside" : "",
         ProtectionLinks.ofCase(view),
         StepGuidance.onTab(view, activeTab),
-        ChallengeList.of(view));
+        ChallengeList.of(view),
+        UnheldWarning.of(caller, view.reference(), view.permissions().unheld()));
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -84,7 +87,8 @@ public record CaseHeader(
         setAside,
         protections,
         guidance,
-        challenges);
+        challenges,
+        unheld);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

@@ -3,13 +3,10 @@ package org.candour.web.cases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -21,7 +18,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /** Finds the matters other than tasks that need attention in a case. */
-public record CaseNotices(CaseView view, String base, Map<String, Respondents> respondents) {
+public record CaseNotices(CaseView view, String base) {
 
   public List<Link> links() {
     CasePageFactory pages = new CasePageFactory(view);
@@ -48,24 +45,6 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
               Plural.count(findings, "entry needs checking", "entries need checking"),
               base + "/steps#again"));
     }
-    view.assessment()
-        .steps()
-        .flatMap(step -> step.due().stream())
-        .filter(
-            due ->
-                due.isOpen() && due.unassignedReason().isPresent() && due.dueBefore().isPresent())
-        .map(
-            due ->
-                due.agency()
-                    .map(
-                        agency ->
-                            Sentence.capitalise(due.responsiblePartyName())
-                                + missingContact(agency))
-                    .orElse(
-                        DeadlineView.responsibleParty(
-                            due, Sentence.capitalise(due.responsiblePartyName()))))
-        .distinct()
-        .forEach(text -> notices.add(Link.to(text, base + "/steps#nobody")));
     if (view.caller().canManageAccounts() && lacksMembers()) {
       notices.add(
           Link.to(
@@ -113,14 +92,8 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
   }
 
   private boolean lacksMembers() {
-    return view.assessment().open().stream()
-            .anyMatch(
-                due ->
-                    due.unassignedReason().isPresent()
-                        && due.dueBefore().isPresent()
-                        && due.agency().isEmpty())
-        || view.permissions().tasks().stream()
-            .anyMatch(visible -> visible.task().kind() == Task.Kind.APPOINT_MEMBERS);
+    return view.permissions().tasks().stream()
+        .anyMatch(visible -> visible.task().kind() == Task.Kind.APPOINT_MEMBERS);
   }
 
   private List<Link> sentBack(ReviewStatus review) {
@@ -138,14 +111,5 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                           base + Urls.of("reviews", review.review(), "documents", document.id()))));
     }
     return links;
-  }
-
-  private String missingContact(String agency) {
-    if (!respondents.containsKey(agency)) {
-      return " has no contact who can sign in yet";
-    }
-    return respondents.get(agency).invitees().isEmpty()
-        ? " has no contact"
-        : ": the contact has not accepted their invitation yet";
   }
 }

@@ -1,11 +1,6 @@
 package org.candour.web.cases;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.candour.domain.rule.Sentence;
 import org.candour.web.common.ReasonView;
 
 /**
@@ -26,26 +21,4 @@ public record StepsPage(
     List<ReasonView> unseen) {
   /** A meeting record and the URL for confirming or disputing it. */
   public record Recorded(String title, String href) {}
-
-  /** Describes the dated deadlines whose responsible role is vacant, in one sentence per role. */
-  public List<String> unassignedTasks() {
-    Map<String, List<String>> tasksByRole = new LinkedHashMap<>();
-    Stream.concat(caseDuties.stream(), reviews.stream())
-        .flatMap(review -> review.steps().all())
-        .flatMap(step -> step.deadlines().stream())
-        .filter(due -> !due.unassignedReason().isEmpty() && !due.day().isEmpty())
-        .forEach(
-            due ->
-                tasksByRole
-                    .computeIfAbsent(due.responsibleParty(), role -> new ArrayList<>())
-                    .add("“" + due.name() + "”"));
-    return tasksByRole.entrySet().stream()
-        .map(
-            entry ->
-                Sentence.and(entry.getValue().stream().distinct().toList())
-                    + ": "
-                    + entry.getKey()
-                    + ".")
-        .toList();
-  }
 }

@@ -15,6 +15,7 @@ import org.candour.application.common.request.PrimaryRole;
  * @param contact the user, if they are an agency contact
  * @param banner the flash message for the notification banner
  * @param closed whether the partnership is closed and so read-only
+ * @param unheld the work on this page that no one can do
  */
 public record Page(
     String title,
@@ -27,7 +28,8 @@ public record Page(
     List<Link> menu,
     List<Link> crumbs,
     String banner,
-    boolean closed) {
+    boolean closed,
+    List<UnheldWarning> unheld) {
   public static final CsrfField NO_FORM = new CsrfField("csrf", "");
 
   public Page {
@@ -38,7 +40,18 @@ public record Page(
   /** Creates the layout for a page outside any partnership. */
   public static Page plain(String title) {
     return new Page(
-        title, false, "", "/", "", "", Optional.empty(), List.of(), List.of(), "", false);
+        title,
+        false,
+        "",
+        "/",
+        "",
+        "",
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        "",
+        false,
+        List.of());
   }
 
   /** Creates the layout for a partnership page in the given menu section. */
@@ -55,7 +68,8 @@ public record Page(
         new Menu(base, section).links(caller),
         List.of(),
         "",
-        caller.closed());
+        caller.closed(),
+        List.of());
   }
 
   /** Whether the user is an agency contact, who is shown no rule references or search box. */
@@ -126,12 +140,40 @@ public record Page(
     return with(failed, menu, crumbs, done);
   }
 
+  /** Returns a copy that warns of work that no one can do. */
+  public Page withUnheld(List<UnheldWarning> warnings) {
+    return new Page(
+        title,
+        failed,
+        partnership,
+        home,
+        policy,
+        user,
+        contact,
+        menu,
+        crumbs,
+        banner,
+        closed,
+        warnings);
+  }
+
   public boolean bannerIsWarning() {
     return FlashMessage.isWarning(banner());
   }
 
   private Page with(boolean failed, List<Link> menu, List<Link> crumbs, String banner) {
     return new Page(
-        title, failed, partnership, home, policy, user, contact, menu, crumbs, banner, closed);
+        title,
+        failed,
+        partnership,
+        home,
+        policy,
+        user,
+        contact,
+        menu,
+        crumbs,
+        banner,
+        closed,
+        unheld);
   }
 }

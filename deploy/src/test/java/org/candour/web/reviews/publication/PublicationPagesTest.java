@@ -402,7 +402,7 @@ class PublicationPagesTest {
   }
 
   private String notices() {
-    return new CaseNotices(view(), "", Map.of()).links().toString();
+    return new CaseNotices(view(), "").links().toString();
   }
 
   private String warning() {

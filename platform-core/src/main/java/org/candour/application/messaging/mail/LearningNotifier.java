@@ -22,6 +22,10 @@ import org.candour.engine.validation.Authority;
 public record LearningNotifier(MailEnqueuer context) {
   private static final String PREFIX = "learning/";
 
+  static String outboxKey(String item, String agency) {
+    return PREFIX + item + "/" + agency;
+  }
+
   static boolean handles(String about) {
     return about.startsWith(PREFIX);
   }
@@ -88,8 +92,7 @@ public record LearningNotifier(MailEnqueuer context) {
       MailKind kind, String caseId, String item, List<String> agencies, String occurrence) {
     agencies.forEach(
         agency ->
-            context.enqueue(
-                contacts(agency), kind, caseId, PREFIX + item + "/" + agency, occurrence));
+            context.enqueue(contacts(agency), kind, caseId, outboxKey(item, agency), occurrence));
   }
 
   Optional<MailItem> render(OutboxRow row, LoadedCase loaded) {

@@ -125,7 +125,8 @@ record HomeQuery(
             .orElse(LiveReviews.NONE),
         meetings,
         meetings.stream().findFirst().map(ahead::details),
-        contact());
+        contact(),
+        new UnheldWorkQuery(request, to).find());
   }
 
   OwnTaskQuery ownTasks(ReferenceDataCache cache, boolean mailServer) {

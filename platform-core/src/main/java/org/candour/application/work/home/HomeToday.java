@@ -14,6 +14,7 @@ import org.candour.application.reporting.late.LateCounts;
  * @param late the partnership's late work, for those who oversee it
  * @param meetings the meetings ahead of the groups that they sit on, soonest first
  * @param contact whom an agency contact or reviewer can ring
+ * @param unheld the agencies and roles that have work and no one to do it
  */
 public record HomeToday(
     Caller caller,
@@ -24,4 +25,5 @@ public record HomeToday(
     LiveReviews reviews,
     List<ListRows.MeetingRow> meetings,
     Optional<HomeView.NextMeeting> nextMeeting,
-    Optional<BusinessUnitContact> contact) {}
+    Optional<BusinessUnitContact> contact,
+    List<UnheldWorkQuery.Found> unheld) {}

@@ -14,6 +14,7 @@ import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
+import org.candour.application.cases.returns.CaseContactService;
 import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -27,6 +28,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UnheldWarning;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -46,6 +48,7 @@ public class LearningController extends AbstractPageController {
   @Inject BoardOverviewService boardOverviewService;
   @Inject LearningService learningService;
   @Inject SharingService sharingService;
+  @Inject CaseContactService contactService;
   @Inject EmailAvailability email;
 
   @GET
@@ -132,11 +135,22 @@ public class LearningController extends AbstractPageController {
   }
 
   /** The page title holds no typed text. */
-  private static FormFlow flow(SharedLearning item) {
+  private FormFlow flow(SharedLearning item) {
     String title = item.bulletin().isPresent() ? "Learning bulletin" : "Learning event";
     Page layout =
         Page.of(item.caller(), MenuSection.LEARNING, title)
-            .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())));
+            .withBreadcrumbs(Link.to("Bulletins and events", LearningUrls.shared(item.caller())))
+            .withUnheld(unheld(item));
     return FormFlow.of("learning/shared.vm", layout, form -> SharedLearningPage.of(item));
+  }
+
+  private List<UnheldWarning> unheld(SharedLearning item) {
+    return item.reference()
+        .filter(inCase -> item.caller().canChangeCases())
+        .map(
+            inCase ->
+                UnheldWarning.of(
+                    item.caller(), inCase, contactService.unheld(user(), inCase, item.id())))
+        .orElse(List.of());
   }
 }

@@ -160,9 +160,6 @@ public record SharedLearningPage(
             shared ->
                 details.add(
                     LondonTime.format(shared.on()) + ": " + shared.textOf(LearningEvent.BRIEFED)));
-    if (agency.awaited() && !agency.reachable() && item.reference().isPresent()) {
-      details.add("Not emailed, because it has no contact");
-    }
     if (item.isAt(SharedLearning.Stage.CANCELLED)) {
       return new AgencyRow(agency.name(), details, "Not needed", "grey");
     }

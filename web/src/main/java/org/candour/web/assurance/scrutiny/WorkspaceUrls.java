@@ -32,7 +32,8 @@ public final class WorkspaceUrls {
         menu,
         List.of(),
         "",
-        false);
+        false,
+        List.of());
   }
 
   /** Returns the layout of a page of one audit, or of a diary form, in its partnership. */

@@ -94,7 +94,7 @@ public record CaseOverviewBuilder(
                 .flatMap(commission -> RequestLine.all(view(), commission).stream())
                 .toList(),
             contacts.flatMap(FamilyContactCard::of).stream().toList()),
-        new CaseNotices(view(), head.base(), returns.respondents()).links(),
+        new CaseNotices(view(), head.base()).links(),
         LinkedCaseLine.all(background.linked(), view().caller()),
         new CasePageFactory(view()).latestEvents(LATEST_ENTRIES));
   }

@@ -17,7 +17,8 @@ import org.candour.web.common.Urls;
 import org.candour.web.people.InvitationLinkPage;
 
 /**
- * What the sender of a request or a chase is told: who was emailed, and who was not and why.
+ * What the sender of a request or a chase is told: who was emailed, and who was not and why. An
+ * agency that has no contact is left to the warning on every tab of the case.
  *
  * @param complete whether every agency was emailed and can respond
  * @param links the invitation links to pass on by hand
@@ -43,6 +44,7 @@ public record RequestConfirmation(
       List<InvitationLinkPage> links) {
     List<Line> lines =
         receipt.deliveries().stream()
+            .filter(delivery -> delivery.reached() || !cannotRespond(delivery))
             .sorted(Comparator.comparing(RequestReceipt.Delivery::reached))
             .map(
                 delivery ->
@@ -52,7 +54,8 @@ public record RequestConfirmation(
         command instanceof ReturnRequestCommand.ChaseReturns
             ? chaseHeading(receipt)
             : requestHeading(receipt),
-        receipt.deliveries().stream().allMatch(RequestReceipt.Delivery::reached)
+        receipt.deliveries().stream()
+                .allMatch(delivery -> delivery.reached() && !cannotRespond(delivery))
             && lines.stream().allMatch(line -> line.fix().isEmpty()),
         note(receipt),
         lines,
@@ -130,9 +133,6 @@ public record RequestConfirmation(
   private static String whyNotReached(RequestReceipt.Delivery delivery, RequestReceipt receipt) {
     List<String> known = ReturnRow.contacts(delivery.respondents());
     boolean emailExpected = receipt.emailsSent() && !receipt.waiting();
-    if (known.isEmpty()) {
-      return emailExpected ? " was not emailed because it has no contact." : " has no contact.";
-    }
     String lead = emailExpected ? " was not emailed because there is no email address for " : ": ";
     return lead + String.join("; ", known) + "." + accessReminder(delivery);
   }
@@ -144,9 +144,6 @@ public record RequestConfirmation(
     if (!delivery.invited().isEmpty()) {
       String verb = emailed.isEmpty() ? " invited " : " Invited ";
       text += verb + Sentence.and(delivery.invited()) + " by email to set up an account.";
-    }
-    if (cannotRespond(delivery)) {
-      text += " It has no contact who can sign in to respond.";
     }
     return text + accessReminder(delivery);
   }
@@ -169,9 +166,11 @@ public record RequestConfirmation(
     if (delivery.inviteeNeedsAccess()) {
       return List.of(Link.to("Who can see this case", CaseHeader.url(view) + "/access"));
     }
-    boolean needsContact =
-        receipt.emailsSent() ? !delivery.respondents().hasEmailContact() : cannotRespond(delivery);
-    return needsContact && !receipt.waiting()
+    boolean needsAddress =
+        receipt.emailsSent()
+            && !cannotRespond(delivery)
+            && !delivery.respondents().hasEmailContact();
+    return needsAddress && !receipt.waiting()
         ? List.of(
             Link.to(
                 "Add a contact for " + delivery.name(),

@@ -57,7 +57,8 @@ public record OrganisationFields(String prefix, FormData form) {
         .toList();
   }
 
-  List<FieldError> atControls(List<Reason> reasons) {
+  /** Places each refusal beside its input. */
+  public List<FieldError> atControls(List<Reason> reasons) {
     return reasons.stream()
         .map(reason -> FieldError.of(reason, control(reason.field().orElse(""))))
         .toList();

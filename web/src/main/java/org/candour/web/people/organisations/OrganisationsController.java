@@ -195,7 +195,8 @@ public class OrganisationsController extends AbstractPageController {
     return Optional.ofNullable(organisationService.referrers(user(), Set.of(id)).get(id));
   }
 
-  private static String describe(EnrolledContact contact) {
+  /** Says whether a new contact was invited. */
+  public static String describe(EnrolledContact contact) {
     if (contact.link().isPresent()) {
       return contact.name() + " has not been emailed. Send them the invitation link below.";
     }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
+import org.candour.application.cases.returns.CaseContactService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -30,6 +31,7 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UnheldWarning;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -51,6 +53,7 @@ public class ActionController extends AbstractTaskController {
 
   @Inject ActionService actionService;
   @Inject AccessService accessService;
+  @Inject CaseContactService contactService;
 
   @PathParam("number")
   String number = "";
@@ -186,8 +189,18 @@ public class ActionController extends AbstractTaskController {
     return new FormPage(
         "actions/action.vm",
         Page.of(caller, MenuSection.ACTIONS, "Action " + view.number())
-            .withBreadcrumbs(ActionsPage.link(caller)),
+            .withBreadcrumbs(ActionsPage.link(caller))
+            .withUnheld(unheld(view)),
         ActionPage.of(view, agencies, LondonTime.dayOf(now())));
+  }
+
+  private List<UnheldWarning> unheld(ActionView view) {
+    return view.canChange()
+        ? UnheldWarning.of(
+            view.caller(),
+            reference,
+            contactService.unheld(user(), reference, view.action().action()))
+        : List.of();
   }
 
   private ActionStatus actionToManage(CaseView view) {

@@ -7,12 +7,14 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.home.TaskCounts;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
 import org.candour.web.common.ScrutineerMenu;
+import org.candour.web.common.UnheldWarning;
 import org.candour.web.common.Urls;
 
 /**
@@ -79,6 +81,19 @@ public record HomePage(
         caller.role() == PrimaryRole.BUSINESS_UNIT
             ? List.of()
             : PartnershipLinks.outsideMenu(caller));
+  }
+
+  static List<UnheldWarning> unheld(HomeToday view) {
+    return view.unheld().stream()
+        .map(
+            found ->
+                UnheldWarning.of(
+                    view.caller(),
+                    found.references().get(0),
+                    found.owner(),
+                    found.invited(),
+                    "work in " + Sentence.and(found.references())))
+        .toList();
   }
 
   private static Tasks tasks(HomeToday view, String base) {

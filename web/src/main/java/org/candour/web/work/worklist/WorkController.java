@@ -49,7 +49,8 @@ public class WorkController extends AbstractPageController {
   private Response home(TenantUser user) {
     HomeToday view = found(homeService.today(user, email.hasServer()));
     HomePage page = HomePage.of(view, homeService.elsewhere(user, email.hasServer()));
-    Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
+    Page frame =
+        Page.of(view.caller(), MenuSection.WORK, page.title()).withUnheld(HomePage.unheld(view));
     return view.caller().role() == PrimaryRole.REVIEWER
         ? PageResponses.show(
             page.template(),

@@ -176,7 +176,7 @@ class CorrectionFormTest {
   }
 
   private static String notices(CasePageFixture scenes) {
-    return new CaseNotices(scenes.view(), "/case", Map.of()).links().toString();
+    return new CaseNotices(scenes.view(), "/case").links().toString();
   }
 
   @Test

@@ -97,7 +97,8 @@ class HomePageTest {
         everyCase
             ? Optional.empty()
             : Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
-        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())));
+        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())),
+        List.of());
   }
 
   private static String render(HomeToday view) {

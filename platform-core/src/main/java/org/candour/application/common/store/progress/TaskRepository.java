@@ -9,6 +9,8 @@ import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.DueFilter;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
+import org.candour.engine.tasks.UnheldWork;
 
 /** The projection of every case's tasks. Queries cover only the cases that their scope can open. */
 public interface TaskRepository {
@@ -21,6 +23,32 @@ public interface TaskRepository {
    * @param total how many there are; above {@link #COUNT_CAP}, only that there are more
    */
   record Found(List<OpenTaskItem> first, int total) {}
+
+  /**
+   * A current task, an open action or an awaited reply about learning.
+   *
+   * @param owner its owner, whose name is stored only for a task
+   * @param id as in {@link UnheldWork.Item}
+   */
+  record Owed(
+      String caseId,
+      String reference,
+      TaskOwner owner,
+      UnheldWork.Source source,
+      String id,
+      boolean isReturn) {}
+
+  /**
+   * Returns the work of these owners, with at most {@code maximum} rows from each source.
+   *
+   * @param scope empty to check no access
+   */
+  List<Owed> owedBy(
+      PartnershipId partnership,
+      Optional<AccessScope> scope,
+      Set<String> owners,
+      Instant now,
+      int maximum);
 
   /** Stores the tasks of a case, writing only those that have changed. */
   void replace(PartnershipId partnership, String caseId, List<Task> tasks);
