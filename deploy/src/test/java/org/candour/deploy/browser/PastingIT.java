@@ -71,6 +71,7 @@ class PastingIT extends BrowserTest {
 
   private void listRecommendations(BrowserUser user) {
     Page page = user.page();
+    String editor = page.url();
     String hospital = "The hospital should:\na. audit discharges;\nb. train staff.";
     page.getByLabel("Recommendation 1")
         .fill("Our list\n1.\t" + hospital + "\n2. B\n3. C\n4. D\n5. E\n6. F\n7. Share notices.");
@@ -78,9 +79,10 @@ class PastingIT extends BrowserTest {
     user.assertShows("Check these recommendations");
     page.locator("#report-recommendation-1").clear();
     screenshot(page, "pasting-recommendations");
-    user.press("Make the recommendations into actions");
+    user.press("Save and continue");
+    page.navigate(editor);
 
-    assertThat(page.locator("[name=what-1]")).hasValue(hospital);
-    assertThat(page.locator("[name=what-7]")).hasValue("Share notices.");
+    assertThat(page.locator("#report-recommendation-1")).hasValue(hospital);
+    assertThat(page.locator("#report-recommendation-7")).hasValue("Share notices.");
   }
 }

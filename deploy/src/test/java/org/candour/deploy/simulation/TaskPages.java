@@ -1,14 +1,19 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import org.candour.application.cases.protections.ProtectionService;
 import org.candour.application.cases.protections.ProtectionsView;
+import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProtectionCommand;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.tasks.PlanTasks;
 import org.candour.engine.tasks.ProtectionTask;
 import org.candour.engine.tasks.Task;
 
@@ -27,10 +32,7 @@ final class TaskPages {
     return switch (visit.task().kind()) {
       case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
-      case RECHECK ->
-          visit.task().step().equals(ProtectionTask.STEP)
-              ? keepProtections(visit)
-              : new StepWork(visit).reconsider();
+      case RECHECK -> recheck(visit);
       case REQUEST_RETURNS -> new ReturnWork(visit).request();
       case CHASE -> new ReturnWork(visit).chase();
       case RETURN, REPLY -> new ReturnWork(visit).send();
@@ -51,6 +53,27 @@ final class TaskPages {
       case WRITE_SECTION ->
           throw new AssertionError("Only a report on a period has requested sections.");
     };
+  }
+
+  private static String recheck(Visit visit) {
+    return switch (visit.task().step()) {
+      case ProtectionTask.STEP -> keepProtections(visit);
+      case PlanTasks.RECOMMENDATIONS -> answerRecommendations(visit);
+      default -> new StepWork(visit).reconsider();
+    };
+  }
+
+  private static String answerRecommendations(Visit visit) {
+    for (ActionPlan.Recommendation made :
+        visit.view().assessment().plan().ofReview(visit.task().review()).unanswered()) {
+      visit.execute(
+          new ActionCommand.AnswerRecommendation(
+              made.recommendation(),
+              ActionPlanEvent.RecommendationAnswered.Response.MET_ANOTHER_WAY,
+              Optional.of(Answers.TEXT),
+              Optional.empty()));
+    }
+    return "recommendations answered";
   }
 
   private static String keepProtections(Visit visit) {

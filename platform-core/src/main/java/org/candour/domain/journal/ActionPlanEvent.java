@@ -27,8 +27,20 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key for how practice should change. */
     public static final String HOW = "how-it-should-change";
 
+    /** The answer key that marks one that was adopted by signing off the report that lists it. */
+    public static final String FROM_REPORT = "from-signed-report";
+
     public Recommended {
       answers = Map.copyOf(answers);
+    }
+
+    public boolean isFromReport() {
+      return answers.containsKey(FROM_REPORT);
+    }
+
+    /** Whether it was adopted, and so keeps its review open until it has an action or a reason. */
+    public boolean isAdopted() {
+      return isFromReport();
     }
   }
 

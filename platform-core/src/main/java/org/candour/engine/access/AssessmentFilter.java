@@ -209,6 +209,7 @@ record AssessmentFilter(
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         names.inCase(review));
   }
 

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Respons
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
@@ -66,7 +67,7 @@ public record ActionValidator(
         result.addViolation(
             Reason.authority("Only the scrutineer can add a recommendation to their report."));
       }
-    } else if (!authority.isBusinessUnit(proposal.by().person())) {
+    } else if (!isInSignedReport(event) && !authority.isBusinessUnit(proposal.by().person())) {
       result.addViolation(
           Reason.authority("Only the business unit can manage recommendations and actions.")
               .withRemedy("Ask the business unit to record it."));
@@ -98,6 +99,17 @@ public record ActionValidator(
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
+  }
+
+  /** The signer of a report need not be in the business unit. */
+  private boolean isInSignedReport(ActionPlanEvent event) {
+    return event instanceof Recommended recommended
+        && recommended.isFromReport()
+        && proposal.events().stream()
+            .anyMatch(
+                other ->
+                    other instanceof ReportEvent.ReportSignedOff signed
+                        && signed.review().equals(recommended.review()));
   }
 
   private boolean isInScrutinyReport(ActionPlanEvent event) {
@@ -134,6 +146,7 @@ public record ActionValidator(
     if (now.review(recommended.review())
             .filter(review -> PlanRules.mustSayHow(review.type()))
             .isPresent()
+        && !recommended.isFromReport()
         && !hasText(recommended, Recommended.HOW)) {
       result.addNewRequirement(
           Reason.input(Recommended.HOW, "Enter how practice should change."),

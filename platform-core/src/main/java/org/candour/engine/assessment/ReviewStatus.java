@@ -42,6 +42,8 @@ import org.candour.domain.time.EventTime;
  * @param former how it stood before it last moved to another version or was sent back from outside
  * @param lateWork the deadlines that it missed in work that was then reopened or replaced
  * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
+ * @param owesActionsSince when it adopted a recommendation that still needs an action or a reason,
+ *     if no step is left to ask for one
  * @param disclosedName the name that its outcome gave it, for a reader who may know that name but
  *     is not shown all its steps
  */
@@ -63,6 +65,7 @@ public record ReviewStatus(
     Optional<FormerVersion> former,
     List<StepDeadline> lateWork,
     Optional<PolicyGap> heldOpenBy,
+    Optional<LocalDate> owesActionsSince,
     Optional<String> disclosedName) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
@@ -129,7 +132,9 @@ public record ReviewStatus(
 
   /** Whether no step is outstanding, and no work is owed for which its policy lacks a step. */
   public boolean isFinished() {
-    return heldOpenBy.isEmpty() && steps.stream().allMatch(StepStatus::isDone);
+    return heldOpenBy.isEmpty()
+        && owesActionsSince.isEmpty()
+        && steps.stream().allMatch(StepStatus::isDone);
   }
 
   public ReviewStatus lackingReportAt(Set<String> recorded) {
@@ -184,6 +189,7 @@ public record ReviewStatus(
         delays.stream().filter(delay -> !delay.isOpen()).toList(),
         former,
         lateWork,
+        Optional.empty(),
         Optional.empty(),
         disclosedName);
   }
@@ -249,6 +255,7 @@ public record ReviewStatus(
         Optional.empty(),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         name);
   }
 
@@ -280,6 +287,7 @@ public record ReviewStatus(
         former,
         lateWork,
         heldOpenBy,
+        owesActionsSince,
         disclosedName);
   }
 

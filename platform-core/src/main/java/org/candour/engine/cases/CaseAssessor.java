@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,6 +38,7 @@ import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.assessment.RecommendationFollowUp;
 import org.candour.engine.assessment.Reopening;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -255,8 +257,14 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     List<StepStatus> all = sentBack.map(back -> back.apply(moved)).orElse(moved);
     Optional<PolicyGap> gap = ended.isPresent() ? Optional.empty() : steps.gapReached();
     Optional<ReviewEnding> closed = steps.closed().filter(ending -> gap.isEmpty());
+    Optional<LocalDate> owesActions =
+        ended.isPresent()
+            ? Optional.empty()
+            : RecommendationFollowUp.owedSince(review.id(), all, index);
     Optional<ReviewEnding> last =
-        type.isOfCase() || gap.isPresent() ? closed : closed.or(() -> ReviewEnding.byLastStep(all));
+        type.isOfCase() || gap.isPresent() || owesActions.isPresent()
+            ? closed
+            : closed.or(() -> ReviewEnding.byLastStep(all));
     ReviewStatus status =
         new ReviewStatus(
             review.id(),
@@ -282,6 +290,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                 .or(() -> move.map(made -> made.former(type, all, review))),
             new LazyList<>(() -> lateWork(index, whole, type, all)),
             gap,
+            owesActions,
             Optional.empty());
     return status
         .owedBy(responsible(framework, index, status))

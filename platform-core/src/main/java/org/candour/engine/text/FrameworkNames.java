@@ -87,6 +87,7 @@ public final class FrameworkNames {
       case ReturnEvent.ColleagueProposed.TELEPHONE -> "Colleague’s telephone number";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
       case ActionPlanEvent.Recommended.HOW -> "How practice should change";
+      case ActionPlanEvent.Recommended.FROM_REPORT -> "From the signed-off report";
       case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";
       case ActionPlanEvent.ActionAgreed.IMPORTED -> "From an imported plan";
       case ActionPlanEvent.ActionAgreed.OWNERS -> "Owners";

@@ -14,6 +14,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
+import org.candour.engine.tasks.PlanTasks;
 import org.candour.engine.tasks.ProtectionTask;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
@@ -54,8 +55,7 @@ public record TaskLinks(CaseView view) {
   public String url(Task task) {
     String base = CaseHeader.url(view);
     return switch (task.kind()) {
-      case RECHECK ->
-          base + (task.step().equals(ProtectionTask.STEP) ? "/access#protections" : "/steps#again");
+      case RECHECK -> base + recheckPath(task);
       case CONFIRM_DETAILS -> base + detailsPath(task);
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT -> ReviewUrls.report(base, task.review());
       case WRITE_SECTION -> sectionUrl(task);
@@ -82,6 +82,14 @@ public record TaskLinks(CaseView view) {
       case REQUEST_RETURNS ->
           requestUrl(task.review(), status(task)).orElseGet(() -> form(task, "do"));
       case DO, APPROVE -> stepUrl(base, task);
+    };
+  }
+
+  private static String recheckPath(Task task) {
+    return switch (task.step()) {
+      case ProtectionTask.STEP -> "/access#protections";
+      case PlanTasks.RECOMMENDATIONS -> "/actions";
+      default -> "/steps#again";
     };
   }
 

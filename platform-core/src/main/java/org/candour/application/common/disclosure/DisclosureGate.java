@@ -105,6 +105,14 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
         .toList();
   }
 
+  /** Whether text in a field of a new entry would be refused, or need a reason to be shared. */
+  public boolean stops(CaseRow row, Journal journal, String field, String text) {
+    SearchScope scope =
+        new SharedTexts(context.request(), Optional.of(row), journal).scope(journal.get(0), field);
+    DisclosureCheck.Matches matches = new DisclosureCheck(context.request()).search(text, scope);
+    return matches.restricted() || !matches.shown().isEmpty();
+  }
+
   /**
    * Adds the matches in any draft that is signed off to those that need a reason. An earlier
    * client's entry is flagged instead, unless it gives one.

@@ -76,7 +76,8 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
         && !assessment.concluded()) {
       return "Task outstanding";
     }
-    return fit(progress.currentStage().map(ReviewStage::name).orElse(""));
+    String afterStages = review.owesActionsSince().isPresent() ? "Actions to agree" : "";
+    return fit(progress.currentStage().map(ReviewStage::name).orElse(afterStages));
   }
 
   private static Phase phase(ReviewStatus review, ReviewProgress progress) {

@@ -55,10 +55,7 @@ record ReportGaps(ReportMaterial material, ReportContent content, UncheckedText 
                     : "No events chosen"));
       }
     }
-    if (content.actions().isEmpty()
-        && recommendations.stream().anyMatch(SuggestedRecommendations::isSomething)) {
-      gaps.add(SectionGap.advice("Recommendations have no actions"));
-    }
+
     return gaps;
   }
 

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,7 +122,11 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
         options,
         (context, opened) -> {
           ReportView before = require(context.request(), opened, command.review());
-          List<JournalEvent> events = eventsFor(context.request(), before, command);
+          List<JournalEvent> events =
+              new ArrayList<>(eventsFor(context.request(), before, command));
+          if (command instanceof ReportCommand.SignOffReport && before.canSignOff()) {
+            events.addAll(new ReportAdoption(context, opened, before).events());
+          }
           ReportView after =
               require(
                   context.request(),

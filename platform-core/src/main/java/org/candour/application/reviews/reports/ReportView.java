@@ -15,6 +15,8 @@ import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.access.ReportAccess;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.protections.RestrictedWords;
@@ -115,13 +117,18 @@ public record ReportView(
   }
 
   /**
-   * Returns the recommendations that no action of the case repeats. A report that lists none, such
-   * as one signed before it could, offers its suggestions.
+   * Returns the recommendations that the plan has neither answered nor repeated as actions. A
+   * report that lists none, such as one signed before it could, offers its suggestions.
    */
   public List<String> recommendationsWithoutActions() {
-    List<String> actions =
-        caseView.assessment().plan().actions().stream()
-            .map(action -> action.description().displayText())
+    ActionPlan plan = caseView.assessment().plan();
+    List<String> answered =
+        Stream.concat(
+                plan.actions().stream().map(ActionStatus::description),
+                plan.recommendations().stream()
+                    .filter(made -> !plan.unanswered().contains(made))
+                    .map(ActionPlan.Recommendation::text))
+            .map(Value::displayText)
             .toList();
     return sections.stream()
         .flatMap(
@@ -130,9 +137,16 @@ public record ReportView(
                     section.recommendations().stream(), suggestedRecommendations(section).stream()))
         .filter(item -> !item.equals(Value.Erased.MARKER) && !item.contains(RestrictedWords.MARKER))
         .filter(SuggestedRecommendations::isSomething)
-        .filter(recommendation -> !actions.contains(recommendation))
+        .filter(recommendation -> !answered.contains(recommendation))
         .distinct()
         .toList();
+  }
+
+  /** Whether it was signed off with recommendations that did not join the action plan. */
+  public boolean hasRecommendationsOutsidePlan() {
+    return state() == ReportStatus.State.SIGNED_OFF
+        && !recommendationsWithoutActions().isEmpty()
+        && caseView.assessment().plan().ofReview(review.review()).recommendations().isEmpty();
   }
 
   /** Whether a scrutineer's challenge has to be answered before it is sent for sign-off. */

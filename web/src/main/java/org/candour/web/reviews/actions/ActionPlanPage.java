@@ -130,7 +130,7 @@ public record ActionPlanPage(
           response.map(label -> label + ", needs an action").orElse("Awaiting a response"));
     }
     if (response.isEmpty()) {
-      return new Badge(Badge.Look.REST, "Action planned, no response recorded");
+      return new Badge(Badge.Look.REST, "Action planned");
     }
     return new Badge(
         recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE, response.get());

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
-import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportBox;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
@@ -135,9 +134,7 @@ public record ReportEditorPage(
     String url = ReviewUrls.report(caseUrl, report.review().review());
     Map<String, String> destinations = new HashMap<>();
     boolean lists = report.template().listsRecommendations(section.template());
-    if (lists && ActionView.canManagePlan(view)) {
-      destinations.put("actions", url + "/actions");
-    }
+
     if (view.caller().canManageCases()) {
       destinations.put("history", caseUrl + "/history");
       if (section.template().shows().contains(ReportTemplate.Listing.FAMILY)) {

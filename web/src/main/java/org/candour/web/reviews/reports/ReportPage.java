@@ -91,7 +91,7 @@ public record ReportPage(
                         PassageView.of(section.printed()),
                         section.gaps()))
             .toList(),
-        ActionView.canManagePlan(view) && !report.recommendationsWithoutActions().isEmpty()
+        ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
             ? summary.href() + "/actions"
             : "",
         view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");

@@ -123,7 +123,7 @@ class ActionPagesTest {
         rendered(
             "actions/plan.vm",
             ActionPlanPage.of(view, List.of(), Optional.empty(), Optional.empty(), TODAY));
-    assertTrue(html.contains("/reviews/review-1/report/actions\""), html);
+    assertTrue(html.contains("/reviews/review-1/report\""), html);
     assertTrue(html.contains("The action plan is empty."), html);
   }
 
@@ -139,8 +139,7 @@ class ActionPagesTest {
     assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
     assertTrue(html.contains("Who must be notified"), html);
     assertTrue(html.contains("Measure: Ten calls."), html);
-    assertTrue(
-        html.contains("Action planned, no response recorded") && !html.contains("Accepted"), html);
+    assertTrue(html.contains("Action planned<") && !html.contains("Accepted"), html);
   }
 
   @Test
