@@ -2233,6 +2233,7 @@ components:
         - $ref: "#/components/schemas/SendNotice"
         - $ref: "#/components/schemas/AgreeActions"
         - $ref: "#/components/schemas/AnswerRecommendation"
+        - $ref: "#/components/schemas/DeclineActionTime"
         - $ref: "#/components/schemas/SetMeasure"
         - $ref: "#/components/schemas/BookImpactCheck"
         - $ref: "#/components/schemas/RecordImpact"
@@ -2284,6 +2285,7 @@ components:
           send-notice: "#/components/schemas/SendNotice"
           agree-actions: "#/components/schemas/AgreeActions"
           answer-recommendation: "#/components/schemas/AnswerRecommendation"
+          decline-action-time: "#/components/schemas/DeclineActionTime"
           set-measure: "#/components/schemas/SetMeasure"
           book-impact-check: "#/components/schemas/BookImpactCheck"
           record-impact: "#/components/schemas/RecordImpact"
@@ -2427,6 +2429,16 @@ components:
             response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
             reason: { type: string, maxLength: 20000, description: "Required unless it is accepted." }
             supersededBy: { type: string, maxLength: 200, description: The recommendation that replaces it. }
+    DeclineActionTime:
+      description: "Declines an owner's request for more time. To agree, use `change-action`. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, action, reason]
+          properties:
+            do: { type: string, enum: [decline-action-time] }
+            action: { type: string, maxLength: 200 }
+            reason: { type: string, maxLength: 20000 }
     SetMeasure:
       description: "Adds or replaces an action's measure of success. Business unit only."
       allOf:

@@ -637,6 +637,8 @@ components:
             - attendance-corrected
             - relative-added
             - recommendation-answered
+            - action-time-requested
+            - action-time-declined
             - measure-set
             - impact-check-booked
             - impact-checked

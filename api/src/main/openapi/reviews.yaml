@@ -429,6 +429,38 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/actions/{action}/more-time:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: action, in: path, required: true, description: "The action's id within the case.", schema: { type: string, maxLength: 80 } }
+    post:
+      operationId: requestActionTime
+      tags: [cases]
+      summary: Ask for more time for an action
+      description: >
+        For the action's owner. The due date stays until the business unit records `change-action`. It declines with
+        `decline-action-time`. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ActionTimeRequest" }
+            example: { until: "2027-11-30", reason: The trainer is away until October. }
+      responses:
+        "200":
+          description: The updated state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Action" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/recommendations:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -500,6 +532,15 @@ paths:
 
 components:
   schemas:
+    ActionTimeRequest:
+      description: Asks for a later due date.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [until, reason]
+          properties:
+            until: { $ref: "#/components/schemas/GivenDay" }
+            reason: { type: string, maxLength: 20000 }
     ActionReport:
       description: Reports progress on an action.
       allOf:
@@ -526,6 +567,7 @@ components:
         by: { description: The last day that is now planned. }
         firstDue: { description: The last day that was first agreed. }
         overdueAfter: { description: "The first due date that was missed, or else `by`. After it, an action that is `agreed`, `under-way` or `cannot` is overdue." }
+        moreTimeUntil: { description: "The date that its owner has asked for, until the business unit answers." }
         movedBecause: { description: "Why `by` was last changed, in the same format as a case's facts." }
         state: { description: "`done` and `cannot` await sign-off by the business unit." }
         reports: { description: Whether the caller may report progress. }

@@ -244,6 +244,8 @@ class CaseEntryDescriptionsTest {
       141 Fact check of version 2 of a document requested | To be sent to Police.
       142 Fact check of a document declined
       143 Version 2 of a document sent to Police | Comments are due by 1 April 2026.
+      144 More time requested for action 1 | Until 1 April 2026.
+      145 More time declined for action 1
       """;
 
   private static List<JournalEvent> events() {
@@ -467,7 +469,9 @@ class CaseEntryDescriptionsTest {
         new ProposalEvent.ProposalAdopted("proposal-2", "review-1", "action-2"),
         new CommentEvent.FactCheckProposed("r1", "report", 2, Set.of("police"), DAY, Map.of()),
         new CommentEvent.FactCheckDeclined("r1", "report", Map.of()),
-        new CommentEvent.DraftSentToAgency("r1", "report", 2, "police", DAY, Map.of()));
+        new CommentEvent.DraftSentToAgency("r1", "report", 2, "police", DAY, Map.of()),
+        new ActionPlanEvent.ActionTimeRequested("action-1", LocalDate.of(2026, 4, 1), Map.of()),
+        new ActionPlanEvent.ActionTimeDeclined("action-1", Map.of()));
   }
 
   private static Sitting sitting() {

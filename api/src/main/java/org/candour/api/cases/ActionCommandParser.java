@@ -53,6 +53,10 @@ public final class ActionCommandParser {
         json.text("action"), json.flag("accepts"), json.optionalNarrative("text"));
   }
 
+  static CaseCommand declineTime(JsonRequest json, Framework framework) {
+    return new ActionCommand.DeclineActionTime(json.text("action"), json.narrative("reason"));
+  }
+
   static CaseCommand remind(JsonRequest json, Framework framework) {
     return new ActionCommand.RemindActions(json.texts("actions"));
   }

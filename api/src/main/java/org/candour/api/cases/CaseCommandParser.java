@@ -51,6 +51,7 @@ public final class CaseCommandParser {
           Map.entry("answer-action", ActionCommandParser::answer),
           Map.entry("remind-actions", ActionCommandParser::remind),
           Map.entry("answer-recommendation", ActionCommandParser::answerRecommendation),
+          Map.entry("decline-action-time", ActionCommandParser::declineTime),
           Map.entry("set-measure", ActionCommandParser::setMeasure),
           Map.entry("book-impact-check", ActionCommandParser::bookCheck),
           Map.entry("record-impact", ActionCommandParser::recordImpact),

@@ -183,6 +183,8 @@ class CanaryCoverageTest {
           Map.entry(Canary.COMMENT_ON_MINUTES, "AnswerMinutes MinutesAnswered"),
           Map.entry(Canary.RECOMMENDATION, "Recommended"),
           Map.entry(Canary.RECOMMENDATION_RESPONSE, "AnswerRecommendation RecommendationAnswered"),
+          Map.entry(Canary.ACTION_TIME_REASON, "RequestActionTime ActionTimeRequested"),
+          Map.entry(Canary.ACTION_TIME_REFUSAL, "DeclineActionTime ActionTimeDeclined"),
           Map.entry(Canary.ACTION_MEASURE, "SetMeasure MeasureSet"),
           Map.entry(Canary.IMPACT_METHOD, "BookImpactCheck ImpactCheckBooked"),
           Map.entry(Canary.IMPACT_EVIDENCE, "RecordImpact ImpactChecked"),

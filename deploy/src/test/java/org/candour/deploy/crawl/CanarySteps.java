@@ -405,6 +405,14 @@ record CanarySteps(CanaryCase subject) {
     attach(RESPONDENT, "action-1", Canary.ACTION_FILE);
     subject.post(
         RESPONDENT,
+        subject.caseUrl() + "/actions/action-1/more-time",
+        "{'until': '%s', 'reason': '$ACTION_TIME_REASON'}",
+        day(400));
+    subject.onCase(
+        UNIT,
+        "{'do': 'decline-action-time', 'action': 'action-1', 'reason': '$ACTION_TIME_REFUSAL'}");
+    subject.post(
+        RESPONDENT,
         subject.caseUrl() + "/actions/action-1",
         "{'progress': 'done', 'text': '$ACTION_PROGRESS'}");
     subject.onCase(

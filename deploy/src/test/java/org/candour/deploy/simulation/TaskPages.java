@@ -59,8 +59,16 @@ final class TaskPages {
     return switch (visit.task().step()) {
       case ProtectionTask.STEP -> keepProtections(visit);
       case PlanTasks.RECOMMENDATIONS -> answerRecommendations(visit);
-      default -> new StepWork(visit).reconsider();
+      default ->
+          PlanTasks.actionOf(visit.task())
+              .map(action -> declineMoreTime(visit, action))
+              .orElseGet(() -> new StepWork(visit).reconsider());
     };
+  }
+
+  private static String declineMoreTime(Visit visit, String action) {
+    visit.execute(new ActionCommand.DeclineActionTime(action, Answers.TEXT));
+    return "more time declined";
   }
 
   private static String answerRecommendations(Visit visit) {

@@ -38,6 +38,11 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               changeAction.dueOn(),
               Map.of(ActionChanged.REASON, new Value.Text(changeAction.reason()))));
     }
+    if (command instanceof ActionCommand.DeclineActionTime decline) {
+      return List.of(
+          new ActionPlanEvent.ActionTimeDeclined(
+              decline.action(), text(ActionChanged.REASON, decline.reason())));
+    }
     if (command instanceof ActionCommand.RemindActions remindActions) {
       return List.of(new ActionsReminded(remindActions.actions()));
     }

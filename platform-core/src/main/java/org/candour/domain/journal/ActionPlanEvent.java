@@ -131,6 +131,24 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     }
   }
 
+  /** An action's owner asked for a later due date. An {@link ActionChanged} agrees to it. */
+  @Stored("action-time-requested")
+  record ActionTimeRequested(String action, LocalDate until, Map<String, Value> answers)
+      implements ActionPlanEvent, ActionEvent {
+    public ActionTimeRequested {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /** The business unit declined the latest request for a later due date. */
+  @Stored("action-time-declined")
+  record ActionTimeDeclined(String action, Map<String, Value> answers)
+      implements ActionPlanEvent, ActionEvent {
+    public ActionTimeDeclined {
+      answers = Map.copyOf(answers);
+    }
+  }
+
   /** The report on an action was accepted, or the action was reopened. */
   @Stored("action-answered")
   record ActionAnswered(String action, boolean accepted, Map<String, Value> answers)

@@ -115,6 +115,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ActionPlanEvent.ActionAnswered.class, ACTION, SHARED, ORIGINAL);
     row(ActionPlanEvent.ActionChanged.class, ACTION, SHARED, ORIGINAL);
     row(ActionPlanEvent.ActionReported.class, ACTION, SHARED, ORIGINAL);
+    row(ActionPlanEvent.ActionTimeDeclined.class, ACTION, SHARED, ORIGINAL);
+    row(ActionPlanEvent.ActionTimeRequested.class, ACTION, SHARED, ORIGINAL);
     row(ActionPlanEvent.ActionsReminded.class, ACTION, NO_TEXT, ORIGINAL);
     row(ActionPlanEvent.ImpactCheckBooked.class, ACTION, SHARED, ORIGINAL);
     row(ActionPlanEvent.ImpactChecked.class, ACTION, SHARED, ORIGINAL);

@@ -61,6 +61,14 @@ public record ActionValidator(
       action(actionReported.action()).ifPresent(action -> validateReport(actionReported, action));
       return;
     }
+    if (event instanceof ActionPlanEvent.ActionTimeRequested request) {
+      action(request.action())
+          .ifPresent(
+              action ->
+                  new TimeRequestValidator(action, result)
+                      .validate(request, authority, proposal.by().person()));
+      return;
+    }
     if (isInScrutinyReport(event)) {
       if (proposal.events().stream()
           .noneMatch(ScrutinyAuditEvent.ScrutinyReportSubmitted.class::isInstance)) {
@@ -87,6 +95,9 @@ public record ActionValidator(
       if (answered.response() != RecommendationAnswered.Response.ACCEPTED) {
         requireText(answered, REASON, "Enter the reason.");
       }
+    } else if (event instanceof ActionPlanEvent.ActionTimeDeclined declined) {
+      action(declined.action())
+          .ifPresent(action -> new TimeRequestValidator(action, result).validate(declined));
     } else if (event instanceof MeasureSet measure) {
       action(measure.action());
       requireText(measure, ActionAgreed.MEASURE, NO_MEASURE);

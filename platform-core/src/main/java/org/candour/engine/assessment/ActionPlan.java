@@ -110,7 +110,10 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       } else if (event instanceof ActionEvent update) {
         actions.computeIfPresent(
             update.action(),
-            (id, before) -> after(before, known, event).withImpact(before.impact().after(known)));
+            (id, before) ->
+                after(before, known, event)
+                    .withImpact(before.impact().after(known))
+                    .withTimeRequest(TimeRequest.after(before, known)));
       }
     }
     // Actions survive the withdrawal of their recommendation.

@@ -46,7 +46,9 @@ public record ActionStatus(
     List<Update> updates,
     ActionImpact impact,
     Optional<String> type,
-    Optional<Long> acceptedAt) {
+    Optional<Long> acceptedAt,
+    Optional<TimeRequest> timeRequest) {
+
   public static final String NO_SINGLE_OWNER = "No single owner";
 
   public ActionStatus {
@@ -120,6 +122,7 @@ public record ActionStatus(
             .map(Value::open)
             .filter(Value.Choice.class::isInstance)
             .map(chosen -> ((Value.Choice) chosen).option()),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -157,7 +160,8 @@ public record ActionStatus(
         updates,
         impact,
         type,
-        acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())));
+        acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())),
+        timeRequest);
   }
 
   ActionStatus withUpdate(Update update, boolean fromOwner) {
@@ -173,6 +177,34 @@ public record ActionStatus(
 
   ActionStatus withImpact(ActionImpact changed) {
     return with(recommendation, state, updates, changed, acceptedAt);
+  }
+
+  ActionStatus withTimeRequest(Optional<TimeRequest> request) {
+    return new ActionStatus(
+        action,
+        sequence,
+        review,
+        step,
+        recommendation,
+        agency,
+        person,
+        dates,
+        movedBecause,
+        sharedBy,
+        description,
+        agreed,
+        state,
+        updates,
+        impact,
+        type,
+        acceptedAt,
+        request);
+  }
+
+  /** Returns the owner's request for more time, while it waits for the business unit. */
+  public Optional<TimeRequest> pendingTimeRequest() {
+    return timeRequest.filter(
+        request -> state.isOpen() && request.state() == TimeRequest.State.PENDING);
   }
 
   /** Returns the latest check since the action was signed off as completed. */
@@ -276,6 +308,7 @@ public record ActionStatus(
         updates,
         impact,
         type,
-        acceptedAt);
+        acceptedAt,
+        timeRequest);
   }
 }

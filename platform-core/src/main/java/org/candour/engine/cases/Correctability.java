@@ -61,6 +61,8 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ActionPlanEvent.ActionAnswered.class,
           ActionPlanEvent.ActionChanged.class,
           ActionPlanEvent.ActionReported.class,
+          ActionPlanEvent.ActionTimeDeclined.class,
+          ActionPlanEvent.ActionTimeRequested.class,
           ActionPlanEvent.ActionsReminded.class,
           ActionPlanEvent.ImpactCheckBooked.class,
           ActionPlanEvent.ImpactChecked.class,

@@ -1,6 +1,12 @@
 package org.candour.engine.tasks;
 
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 
 /**
@@ -11,7 +17,40 @@ public final class PlanTasks {
   /** The step of the task to answer a review's recommendations. No real step has this id. */
   public static final String RECOMMENDATIONS = "answer recommendations";
 
+  private static final String MORE_TIME = "more time for ";
+
   private PlanTasks() {}
+
+  /** Returns the action whose owner a task answers; empty for any other task. */
+  public static Optional<String> actionOf(Task task) {
+    return Optional.of(task.step())
+        .filter(step -> step.startsWith(MORE_TIME))
+        .map(step -> step.substring(MORE_TIME.length()));
+  }
+
+  static List<Task> timeRequests(CaseFile caseFile, Assessment assessment) {
+    return assessment.plan().actions().stream()
+        .flatMap(
+            action ->
+                action
+                    .pendingTimeRequest()
+                    .map(request -> answer(caseFile, action, request.asked()))
+                    .stream())
+        .toList();
+  }
+
+  private static Task answer(CaseFile caseFile, ActionStatus action, LocalDate asked) {
+    String number = action.action().substring(action.action().lastIndexOf('-') + 1);
+    Task.Due target = new Task.Due(LondonTime.endOf(caseFile.calendar().after(asked, 1)), true, "");
+    return new Task(
+        action.review(),
+        MORE_TIME + action.action(),
+        Task.Kind.RECHECK,
+        TaskOwner.BUSINESS_UNIT,
+        "Answer the request for more time for action " + number,
+        new Task.Timing(asked, Optional.empty(), Optional.of(target)),
+        Task.Rank.FIRST);
+  }
 
   static Optional<Task> recommendations(ReviewStatus review) {
     return review

@@ -49,6 +49,14 @@ record ActionEntryFormatter(CaseNames names) {
           "Action " + number(actionChanged.action()) + " changed",
           ownerAndDeadline(actionChanged.agency(), actionChanged.dueOn()));
     }
+    if (event instanceof ActionPlanEvent.ActionTimeRequested asked) {
+      return EntryText.of(
+          "More time requested for action " + number(asked.action()),
+          "Until " + LondonTime.format(asked.until()) + ".");
+    }
+    if (event instanceof ActionPlanEvent.ActionTimeDeclined declined) {
+      return EntryText.of("More time declined for action " + number(declined.action()));
+    }
     if (event instanceof ActionAnswered actionAnswered) {
       return EntryText.of(
           "Action "

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.ListedTask;
 import org.candour.domain.pathway.Owner;
@@ -89,7 +90,10 @@ public record TaskLinks(CaseView view) {
     return switch (task.step()) {
       case ProtectionTask.STEP -> "/access#protections";
       case PlanTasks.RECOMMENDATIONS -> "/actions";
-      default -> "/steps#again";
+      default ->
+          PlanTasks.actionOf(task)
+              .map(action -> Urls.of("actions", ActionView.number(action), "more-time"))
+              .orElse("/steps#again");
     };
   }
 

@@ -327,6 +327,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ProtectionEvent.ProtectionsRecorded.class,
                   ReviewEvent.CasePassedOn.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(
+                  UNRELEASED,
+                  ActionPlanEvent.ActionTimeDeclined.class,
+                  ActionPlanEvent.ActionTimeRequested.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(UNRELEASED, ReviewEvent.ReviewContinued.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

@@ -54,6 +54,23 @@ public class ActionResource extends AbstractResource {
         actionService.report(user, reference, command, options), ActionResponse::of);
   }
 
+  /** Records the owner's request for a later due date. */
+  @POST
+  @Path("more-time")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ONE_NARRATIVE)
+  public Response requestTime(JsonRequest json) {
+    TenantUser user = user();
+    requireAction(user);
+    ActionReportCommand command =
+        new ActionReportCommand.RequestActionTime(
+            action, json.day("until"), json.narrative("reason"));
+    CommandOptions options = commandOptions().parse(json);
+    json.validate();
+    return OutcomeResponses.okWithoutETag(
+        actionService.report(user, reference, command, options), ActionResponse::of);
+  }
+
   private ActionView requireAction(TenantUser user) {
     return found(actionService.view(user, reference, action));
   }

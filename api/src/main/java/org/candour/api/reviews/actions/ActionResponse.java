@@ -12,6 +12,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ActionImpact;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.TimeRequest;
 
 /**
  * An action as visible to the caller.
@@ -46,7 +47,8 @@ public record ActionResponse(
     boolean committed,
     LocalDate firstDue,
     LocalDate overdueAfter,
-    Optional<Value> movedBecause)
+    Optional<Value> movedBecause,
+    Optional<LocalDate> moreTimeUntil)
     implements JsonResponse {
 
   /** The result of a check of whether practice changed. */
@@ -101,6 +103,7 @@ public record ActionResponse(
         action.acceptedAt().isPresent(),
         action.dates().first(),
         action.dates().binding(),
-        action.movedBecause());
+        action.movedBecause(),
+        action.pendingTimeRequest().map(TimeRequest::until));
   }
 }

@@ -75,6 +75,11 @@ public sealed interface ActionCommand extends CaseCommand {
       String reason)
       implements ActionCommand {}
 
+  /** Declines an owner's request for more time. {@link ChangeAction} agrees to one. */
+  @Stored("DeclineActionTime")
+  @CommandLabel("Decline more time for an action")
+  record DeclineActionTime(String action, String reason) implements ActionCommand {}
+
   /** Reminds the owners of the given actions. */
   @Stored("RemindActions")
   @CommandLabel("Send a reminder about an action")

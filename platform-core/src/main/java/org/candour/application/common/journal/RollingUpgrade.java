@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.OldestReader;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -50,6 +51,8 @@ public final class RollingUpgrade {
   /** The kinds of entry that no release has yet. */
   public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
       Set.of(
+          ActionPlanEvent.ActionTimeDeclined.class,
+          ActionPlanEvent.ActionTimeRequested.class,
           ReviewEvent.ReviewContinued.class,
           QuestionEvent.QuestionAsked.class,
           QuestionEvent.QuestionChased.class,

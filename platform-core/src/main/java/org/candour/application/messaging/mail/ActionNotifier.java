@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionAnswered;
 import org.candour.domain.journal.ActionPlanEvent.ActionChanged;
@@ -54,6 +55,7 @@ public record ActionNotifier(
   private static boolean assignsAction(JournalEvent event) {
     return event instanceof ActionAgreed
         || event instanceof ActionChanged
+        || event instanceof ActionPlanEvent.ActionTimeDeclined
         || (event instanceof ActionAnswered actionAnswered && !actionAnswered.accepted());
   }
 

@@ -245,7 +245,14 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                     "actions",
                     number));
     if (isOwner.test(row.person())) {
-      return Optional.of(item);
+      boolean answered =
+          MailKind.of(row.kind()) == MailKind.YOURS
+              && action.timeRequest().isPresent()
+              && action.pendingTimeRequest().isEmpty();
+      return Optional.of(
+          answered
+              ? item.withOpening("The business unit has answered your request for more time.")
+              : item);
     }
     return hasAccess.test(row.person()) && context.isFor(row.person(), isOwner)
         ? Optional.of(item.withOpening(COVER))

@@ -23,9 +23,12 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.time.LondonTime;
 
 /**
@@ -81,12 +84,12 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .orElse(List.of());
   }
 
-  /** Records a progress report. An action's owner needs no access to its case. */
+  /**
+   * Records a progress report or a request for more time. An action's owner needs no access to its
+   * case.
+   */
   public Outcome<ActionView> report(
-      TenantUser user,
-      String reference,
-      ActionReportCommand.ReportAction command,
-      CommandOptions options) {
+      TenantUser user, String reference, ActionReportCommand command, CommandOptions options) {
     return runner.write(
         user,
         command,
@@ -101,7 +104,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static void report(
-      CommandContext context, String reference, ActionReportCommand.ReportAction command) {
+      CommandContext context, String reference, ActionReportCommand command) {
     ActionAccessPolicy.VisibleActions visible =
         context
             .data()
@@ -113,11 +116,37 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
         .append(
             visible.row(),
             context.data().cases().load(visible.row(), context.now()).journal(),
-            List.of(
-                new ActionReported(
-                    command.action(),
-                    command.progress(),
-                    Map.of(ActionReported.TEXT, new Value.Text(command.text())))));
+            List.of(eventFor(command)));
+  }
+
+  private static JournalEvent eventFor(ActionReportCommand command) {
+    if (command instanceof ActionReportCommand.RequestActionTime request) {
+      return new ActionPlanEvent.ActionTimeRequested(
+          request.action(),
+          request.until(),
+          Map.of(ActionPlanEvent.ActionChanged.REASON, new Value.Text(request.reason())));
+    }
+    ActionReportCommand.ReportAction report = (ActionReportCommand.ReportAction) command;
+    return new ActionReported(
+        report.action(),
+        report.progress(),
+        Map.of(ActionReported.TEXT, new Value.Text(report.text())));
+  }
+
+  /** Returns whom the owner of an action can ask for help; empty if they cannot see the action. */
+  public Optional<BusinessUnitContact> contact(TenantUser user, String reference) {
+    return queries.find(
+        user,
+        ReadKind.ACTIONS,
+        request ->
+            request
+                .data()
+                .caseOf(reference)
+                .filter(row -> new ActionAccessPolicy(request).visibleIn(row).isPresent())
+                .flatMap(
+                    row ->
+                        BusinessUnitContact.findWithAddress(
+                            request, request.load(row).caseFile())));
   }
 
   /** Returns what was imported for a case, if the user may read imported history. */

@@ -68,6 +68,25 @@ public record ActionView(
     return isReporter && !caller.closed();
   }
 
+  /** Whether the viewer is its owner, rather than the business unit reporting for the owner. */
+  public boolean isOwner() {
+    return !caller.inBusinessUnit()
+        && !caller.scrutineer()
+        && caller.agencies().contains(action.agency());
+  }
+
+  public boolean canAskForTime() {
+    return canReport() && isOwner();
+  }
+
+  /** Whether the viewer may attach evidence, which its owner can do until it is signed off. */
+  public boolean canAttach() {
+    return inCase
+        && !caller.closed()
+        && action.state().isOutstanding()
+        && (isOwner() || caller.inBusinessUnit());
+  }
+
   /** Whether the viewer may set its measure and record its impact. */
   public boolean canManage() {
     return caller.canChangeCases();

@@ -7,13 +7,17 @@ import java.util.Set;
 import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.reports.LetterheadRepository;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
 /** The member of the business unit whom an agency contact can ask for help. */
-public record BusinessUnitContact(String name, String role, Optional<String> telephone) {
+public record BusinessUnitContact(
+    String name, String role, Optional<String> telephone, Optional<String> email) {
 
   /**
    * Prefers a member with a telephone number, and among those the one who last worked on the case.
@@ -22,6 +26,11 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
    *     chosen
    */
   static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
+    return member(request, caseFile)
+        .map(person -> of(request, person, request.data().telephone(person), Optional.empty()));
+  }
+
+  private static Optional<PersonId> member(RequestContext request, Optional<CaseFile> caseFile) {
     PartnershipData data = request.data();
     Set<PersonId> excluded =
         caseFile.map(file -> AccessEngine.access(file).excluded().keySet()).orElse(Set.of());
@@ -35,12 +44,49 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
         .min(
             Comparator.comparing((PersonId person) -> data.telephone(person).isEmpty())
                 .thenComparingInt(person -> -authors.lastIndexOf(person))
-                .thenComparing(PersonId::value))
+                .thenComparing(PersonId::value));
+  }
+
+  /**
+   * Like {@link #find}, for someone who has files to send. The letterhead supplies a missing
+   * number, and its address is preferred because it outlasts any one member.
+   */
+  public static Optional<BusinessUnitContact> findWithAddress(
+      RequestContext request, CaseFile caseFile) {
+    Optional<LetterheadRow> office =
+        request.repository(LetterheadRepository.class).find(request.partnership());
+    return member(request, Optional.of(caseFile))
         .map(
             person ->
-                new BusinessUnitContact(
-                    data.nameOf(person),
-                    CapacityFormatter.of(person, data, request.framework(), request.today()),
-                    data.telephone(person)));
+                of(
+                    request,
+                    person,
+                    request
+                        .data()
+                        .telephone(person)
+                        .or(
+                            () ->
+                                office
+                                    .map(LetterheadRow::telephone)
+                                    .filter(number -> !number.isBlank())),
+                    office
+                        .map(LetterheadRow::email)
+                        .filter(address -> !address.isBlank())
+                        .or(
+                            () ->
+                                request.tx().appointments().people(request.partnership()).stream()
+                                    .filter(row -> row.person().equals(person))
+                                    .findFirst()
+                                    .flatMap(PersonRow::address))));
+  }
+
+  private static BusinessUnitContact of(
+      RequestContext request, PersonId person, Optional<String> telephone, Optional<String> email) {
+    PartnershipData data = request.data();
+    return new BusinessUnitContact(
+        data.nameOf(person),
+        CapacityFormatter.of(person, data, request.framework(), request.today()),
+        telephone,
+        email);
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.actions;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,8 +22,11 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.TimeRequest;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
@@ -101,6 +105,74 @@ class ActionListTest {
                   action, progress, "All teachers know the number."),
               CommandOptions.now());
     }
+  }
+
+  private static Outcome<ActionView> askForTime(Agreed all, String person, int days) {
+    return all.panel()
+        .casework()
+        .actions()
+        .report(
+            all.panel().user(person),
+            all.reference(),
+            new ActionReportCommand.RequestActionTime(
+                "action-1", TODAY.plusDays(days), "Our trainer is away."),
+            CommandOptions.now());
+  }
+
+  private static List<String> stepsOfManager(Agreed all) {
+    ListRows.WorkFilter filter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+    var work = all.panel().casework().lists().work(all.panel().user("manager"), filter, 1);
+    return work.due().rows().stream()
+        .flatMap(row -> row.task().stream())
+        .map(ListRows.Task::step)
+        .toList();
+  }
+
+  @Test
+  void move_only_when_the_business_unit_agrees_to_more_time(TestStore db) {
+    Agreed all = Agreed.on(db);
+    String task = "more time for action-1";
+    assertThat(askForTime(all, "head", 30)).asString().contains("Enter a date after");
+    assertThat(askForTime(all, "manager", 40)).asString().contains("Only the action’s owner");
+    assertThat(askForTime(all, "clerk", 40)).isNotInstanceOf(Outcome.Done.class);
+    assertThat(stepsOfManager(all)).doesNotContain(task);
+    assertThat(all.panel().casework().actions().contact(all.panel().user("head"), all.reference()))
+        .isPresent();
+    assertThat(all.panel().casework().actions().contact(all.panel().user("clerk"), all.reference()))
+        .isEmpty();
+
+    askForTime(all, "head", 50);
+    assertThat(all.action("head", "action-1").orElseThrow().action().by())
+        .isEqualTo(TODAY.plusDays(30));
+    assertThat(stepsOfManager(all)).contains(task);
+
+    all.panel()
+        .onCase(
+            "manager",
+            all.reference(),
+            new ActionCommand.DeclineActionTime("action-1", "Too long."));
+    assertThat(stepsOfManager(all)).doesNotContain(task);
+    assertThat(
+            all.action("head", "action-1")
+                .orElseThrow()
+                .action()
+                .timeRequest()
+                .flatMap(TimeRequest::refusal))
+        .map(Value::displayText)
+        .contains("Too long.");
+
+    askForTime(all, "head", 40);
+    all.panel()
+        .onCase(
+            "manager",
+            all.reference(),
+            new ActionCommand.ChangeAction(
+                "action-1", "schools", Optional.empty(), TODAY.plusDays(40), "Agreed."));
+    ActionStatus moved = all.action("head", "action-1").orElseThrow().action();
+    assertThat(moved.timeRequest()).map(TimeRequest::state).contains(TimeRequest.State.AGREED);
+    assertThat(moved.by()).isEqualTo(TODAY.plusDays(40));
+    assertThat(moved.dates().first()).isEqualTo(TODAY.plusDays(30));
+    assertThat(stepsOfManager(all)).doesNotContain(task);
   }
 
   @Test

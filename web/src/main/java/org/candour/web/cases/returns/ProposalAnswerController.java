@@ -101,7 +101,7 @@ public class ProposalAnswerController extends AbstractReturnController {
                 new View(
                     CaseHeader.name(view),
                     ProposalCard.of(view, proposal),
-                    MeetingWarning.forAnyDate(view, proposal.of()),
+                    MoreTimeWarning.of(view, proposal.of()).forAnyDate(),
                     ReturnUrls.tab(view)))
         .controls(ANSWER, UNTIL, REASON);
   }

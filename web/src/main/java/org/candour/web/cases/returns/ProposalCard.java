@@ -52,7 +52,7 @@ public record ProposalCard(
       return new ProposalCard(
           agency + " asks for more time, until " + day,
           reason + (passed ? " That date has passed." : "") + pack,
-          MeetingWarning.forDate(view, proposal.of(), proposal.until().get()),
+          MoreTimeWarning.of(view, proposal.of()).forDate(proposal.until().get()),
           passed ? "" : "Agree to " + day,
           "Decline or give another date",
           action,

@@ -170,7 +170,7 @@ public class ReturnChangeController extends AbstractReturnController {
             ReturnUrls.of(view, owed) + "/change",
             ReturnUrls.tab(view),
             owed.dueDate().map(LondonTime::format).orElse(""),
-            MeetingWarning.forAnyDate(view, owed),
+            MoreTimeWarning.of(view, owed).forAnyDate(),
             owed.deadline().isPresent(),
             people,
             owed.nilResponses()));

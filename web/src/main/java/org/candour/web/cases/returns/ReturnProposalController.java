@@ -47,7 +47,8 @@ public class ReturnProposalController extends AbstractReturnController {
    *
    * @param accessUrl where the user can add a colleague who has an account; empty if they cannot
    */
-  public record View(String agency, String due, String action, String back, String accessUrl) {}
+  public record View(
+      String agency, String due, String action, String back, String accessUrl, boolean ofAction) {}
 
   @GET
   public Response form() {
@@ -101,7 +102,8 @@ public class ReturnProposalController extends AbstractReturnController {
             ReturnUrls.form(view, owed),
             view.accessManagement().canManage()
                 ? CaseHeader.url(view.caller(), reference) + "/access"
-                : "");
+                : "",
+            false);
     return isForMoreTime()
         ? FormFlow.of(
                 "returns/more-time.vm",

@@ -6,15 +6,20 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionImpact;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.TimeRequest;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ContactCard;
 import org.candour.web.common.Urls;
 
 /**
@@ -27,7 +32,9 @@ import org.candour.web.common.Urls;
  * @param canReopen whether the user may reopen the action
  * @param owners the options for a new owner; empty for users who cannot change the action
  * @param evidence the names of the attached files
- * @param files the URL for attaching files; empty if the user has no access to the case
+ * @param files the URL for attaching files; empty if the user cannot
+ * @param contact whom its owner can ask for help
+ * @param sendEvidenceTo who takes the evidence of an owner who cannot open the case
  */
 public record ActionPage(
     ActionLine line,
@@ -39,7 +46,18 @@ public record ActionPage(
     List<ActionOwner.Group> owners,
     List<String> evidence,
     String files,
-    Impact impact) {
+    Impact impact,
+    MoreTime moreTime,
+    List<ContactCard> contact,
+    String sendEvidenceTo) {
+
+  /**
+   * Asking for a later due date.
+   *
+   * @param notice what has come of the latest request; empty if there is none
+   * @param link the label of the link to the form; empty if the user can neither ask nor answer
+   */
+  public record MoreTime(String notice, String link) {}
 
   /**
    * The action's impact checks.
@@ -53,7 +71,11 @@ public record ActionPage(
   /** A report or a response to one. */
   public record Update(String status, String when, String by, String text) {}
 
-  static ActionPage of(ActionView view, List<AgencyRepresentatives> agencies, LocalDate today) {
+  static ActionPage of(
+      ActionView view,
+      List<AgencyRepresentatives> agencies,
+      Optional<BusinessUnitContact> contact,
+      LocalDate today) {
     ActionStatus action = view.action();
     ActionLine line = ActionLine.of(view, today);
     String files =
@@ -67,8 +89,42 @@ public record ActionPage(
         view.canReopen(),
         view.canChange() ? ActionOwner.groups(agencies) : List.of(),
         view.evidence(),
-        view.inCase() ? files : "",
-        impact(view));
+        view.canAttach() || view.canManage() ? files : "",
+        impact(view),
+        moreTime(view),
+        ContactCard.of(contact),
+        contact
+            .filter(any -> !view.inCase() && action.state().isOutstanding())
+            .map(found -> found.name() + found.email().map(" at "::concat).orElse(""))
+            .orElse(""));
+  }
+
+  private static MoreTime moreTime(ActionView view) {
+    ActionStatus action = view.action();
+    String answer =
+        view.canManage() && action.pendingTimeRequest().isPresent()
+            ? "Answer the request for more time"
+            : "";
+    return new MoreTime(
+        action
+            .timeRequest()
+            .filter(request -> action.state().isOpen())
+            .map(ActionPage::notice)
+            .orElse(""),
+        view.canAskForTime() ? "Ask for more time" : answer);
+  }
+
+  private static String notice(TimeRequest request) {
+    return switch (request.state()) {
+      case PENDING ->
+          "More time has been requested, until "
+              + LondonTime.format(request.until())
+              + ". The business unit has not answered yet.";
+      case AGREED -> "The business unit has agreed to more time.";
+      case DECLINED ->
+          "The business unit has declined more time"
+              + request.refusal().map(why -> ": “" + why.displayText() + "”").orElse(".");
+    };
   }
 
   static String url(Caller caller, String reference, ActionStatus action) {

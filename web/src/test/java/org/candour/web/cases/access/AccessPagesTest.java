@@ -71,7 +71,8 @@ class AccessPagesTest {
 
   private static FormFlow flow(AccessView view) {
     BusinessUnitContact contact =
-        new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"));
+        new BusinessUnitContact(
+            "Grace Field", "business manager", Optional.of("01632 960118"), Optional.empty());
     return flowOf(
         "access/access.vm",
         AccessPage.of(view, "/p/x/cases/T-1", Optional.of(contact), Optional.empty()));

@@ -1,5 +1,6 @@
 package org.candour.web.reviews.actions;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.rendered;
 import static org.candour.web.TestPageRenderer.unindented;
@@ -7,6 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.candour.engine.assessment.TimeRequest;
+import org.candour.web.reviews.actions.ActionPlanPage;
+import org.candour.web.reviews.actions.ActionsPage;
+import org.candour.web.reviews.actions.ActionTimeForms;
+import org.candour.web.reviews.actions.AddActionsForm;
+import org.candour.web.reviews.actions.ActionPage;
+import org.candour.application.work.home.BusinessUnitContact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -145,18 +153,48 @@ class ActionPagesTest {
   @Test
   void let_an_owner_report_and_the_business_unit_accept() {
     CaseView open = planned(false);
-    String html = rendered("actions/action.vm", ActionPage.of(action(open), List.of(), TODAY));
+    String html =
+        rendered(
+            "actions/action.vm", ActionPage.of(action(open), List.of(), Optional.empty(), TODAY));
     assertTrue(unindented(html).contains(">Progress<"), html);
     assertTrue(html.contains("Due in 14 days"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Sign off this action"), html);
     String done =
-        rendered("actions/action.vm", ActionPage.of(action(planned(true)), List.of(), TODAY));
+        rendered(
+            "actions/action.vm",
+            ActionPage.of(action(planned(true)), List.of(), Optional.empty(), TODAY));
     assertFalse(unindented(done).contains(">Progress<"), done);
     assertTrue(done.contains("Sign off this action"), done);
   }
 
-  private static ImportedAction imported(Caller caller, String agency) {
+  @Test
+void tell_an_outside_owner_whom_to_ring_and_let_them_ask_for_more_time() {
+ActionView unit = action(planned(false));
+Caller caller = unit.caller();
+ActionView own = new ActionView(new Caller(caller.user(), "Hannah Voss", List.of(), Set.of(unit.action().agency()), false, false, caller.framework()),
+unit.reference(), false, false, unit.action(), unit.owner(), Optional.empty(), Optional.empty(), unit.origin(), List.of(), true, Map.of(), Optional.empty(), Optional.empty());
+BusinessUnitContact contact = new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"), Optional.of("unit@example.org"));
+
+assertThat(rendered("actions/action.vm", ActionPage.of(own, List.of(), Optional.of(contact), TODAY)))
+.contains("tel:01632960118", "Grace Field at unit@example.org", "/actions/1/more-time").doesNotContain("Attach evidence");
+assertThat(rendered("actions/action.vm", ActionPage.of(unit, List.of(), Optional.empty(), TODAY))).contains("Attach evidence").doesNotContain("/more-time");
+assertThat(TestPageRenderer.html(new ActionTimeForms(own, TODAY).request().show())).contains("Your action is due on 30 March 2026", "When can you complete it by?");
+}
+
+@Test
+void agree_to_more_time_by_changing_the_action() {
+CaseView view = planned(false);
+ActionTimeForms forms = new ActionTimeForms(action(view), TODAY);
+TimeRequest request = new TimeRequest(LAST.plusDays(7), TODAY, new Value.Text("Our <trainer> is away."), TimeRequest.State.PENDING, Optional.empty());
+
+assertThat(TestPageRenderer.html(forms.answer(view, request).show())).contains("Our &lt;trainer&gt; is away.", "Agree to Monday 6 April");
+assertThat(forms.answerCommand(FormData.empty().with("answer", "agree"), request))
+.isInstanceOfSatisfying(ActionCommand.ChangeAction.class, change -> assertThat(change.dueOn()).isEqualTo(request.until()));
+assertThat(forms.answerCommand(FormData.empty().with("answer", "decline"), request)).isInstanceOf(ActionCommand.DeclineActionTime.class);
+}
+
+private static ImportedAction imported(Caller caller, String agency) {
     Optional<LocalDate> none = Optional.empty();
     PastItem item =
         new PastItem(
