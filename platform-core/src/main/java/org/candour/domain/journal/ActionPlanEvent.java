@@ -34,13 +34,8 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
 
-    public boolean isFromReport() {
+    public boolean comesFromReport() {
       return answers.containsKey(FROM_REPORT);
-    }
-
-    /** Whether it was adopted, and so keeps its review open until it has an action or a reason. */
-    public boolean isAdopted() {
-      return isFromReport();
     }
   }
 

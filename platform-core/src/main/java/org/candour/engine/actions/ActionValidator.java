@@ -115,7 +115,7 @@ public record ActionValidator(
   /** The signer of a report need not be in the business unit. */
   private boolean isInSignedReport(ActionPlanEvent event) {
     return event instanceof Recommended recommended
-        && recommended.isFromReport()
+        && recommended.comesFromReport()
         && proposal.events().stream()
             .anyMatch(
                 other ->
@@ -157,7 +157,7 @@ public record ActionValidator(
     if (now.review(recommended.review())
             .filter(review -> PlanRules.mustSayHow(review.type()))
             .isPresent()
-        && !recommended.isFromReport()
+        && !recommended.comesFromReport()
         && !hasText(recommended, Recommended.HOW)) {
       result.addNewRequirement(
           Reason.input(Recommended.HOW, "Enter how practice should change."),

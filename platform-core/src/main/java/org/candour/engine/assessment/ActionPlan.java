@@ -33,6 +33,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
    * A recommendation.
    *
    * @param sequence the sequence number of the entry that made it
+   * @param fromReport whether it was adopted by signing off the report that lists it
    */
   public record Recommendation(
       String recommendation,
@@ -41,7 +42,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       Optional<String> step,
       Value text,
       Optional<Value> how,
-      Optional<RecommendationAnswered> answer) {
+      Optional<RecommendationAnswered> answer,
+      boolean fromReport) {
 
     /** Returns the reason given with the partnership's response. */
     public Optional<Value> reason() {
@@ -90,7 +92,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                 recommended.step(),
                 recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
                 Optional.ofNullable(recommended.answers().get(Recommended.HOW)),
-                Optional.empty()));
+                Optional.empty(),
+                recommended.comesFromReport()));
       } else if (event instanceof RecommendationAnswered answered) {
         recommendations.computeIfPresent(
             answered.recommendation(),
@@ -102,7 +105,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                     made.step(),
                     made.text(),
                     made.how(),
-                    Optional.of(answered)));
+                    Optional.of(answered),
+                    made.fromReport()));
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
             actionAgreed.action(),
@@ -153,6 +157,15 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       case DONE -> State.ACCEPTED;
       default -> before;
     };
+  }
+
+  /** Counts the agencies that have yet to accept an open action. */
+  public long ownersYetToAccept() {
+    return actions.stream()
+        .filter(action -> action.state().isOpen() && action.acceptedAt().isEmpty())
+        .map(ActionStatus::agency)
+        .distinct()
+        .count();
   }
 
   public Optional<ActionStatus> action(String id) {

@@ -84,7 +84,9 @@ public final class PlanRequirements {
   private static List<String> missing(Step step, String option, ActionPlan plan) {
     boolean agrees = agrees(step, option);
     if (step.items().fills(StepItems.Makes.RECOMMENDATIONS)) {
-      return agrees && plan.recommendations().isEmpty()
+      // Those of the rapid review's report are not the full review's.
+      return agrees
+              && plan.recommendations().stream().allMatch(ActionPlan.Recommendation::fromReport)
           ? List.of("Add the review’s recommendations first.")
           : List.of();
     }

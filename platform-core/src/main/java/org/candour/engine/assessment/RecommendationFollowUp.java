@@ -3,9 +3,10 @@ package org.candour.engine.assessment;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.validation.Journal;
 
 /** Finds the adopted recommendations that no step of their review is left to follow up. */
 public final class RecommendationFollowUp {
@@ -22,10 +23,18 @@ public final class RecommendationFollowUp {
       return Optional.empty();
     }
     return index.plan().unanswered().stream()
-        .filter(made -> made.review().equals(review))
+        .filter(
+            made ->
+                made.review().equals(review)
+                    && (made.fromReport() || wasProposed(made, index.journal())))
         .flatMap(made -> index.journal().find(made.sequence()).stream())
-        .filter(known -> known.event() instanceof Recommended made && made.isAdopted())
         .map(known -> LondonTime.dayOf(known.entry().metadata().recorded()))
         .findFirst();
+  }
+
+  private static boolean wasProposed(ActionPlan.Recommendation made, Journal journal) {
+    return journal
+        .active(ProposalEvent.ProposalAdopted.class)
+        .anyMatch(adopted -> adopted.adoptedAs().equals(made.recommendation()));
   }
 }

@@ -98,7 +98,11 @@ public record StepRow(
             task ->
                 task.kind() == Task.Kind.CHECK_DELIVERY && task.isAhead(view.assessment().about()))
         .findFirst()
-        .map(task -> new Badge(Badge.Look.TRACK, "Being sent"));
+        .map(task -> new Badge(Badge.Look.TRACK, "Being sent"))
+        .or(
+            () ->
+                AwaitedOwners.of(view, review.review(), status.step().id())
+                    .map(text -> new Badge(Badge.Look.TRACK, text)));
   }
 
   private static String owner(CaseView view, StepStatus status, List<StepDeadline> open) {

@@ -13,6 +13,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.Task;
+import org.candour.web.cases.AwaitedOwners;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.TaskLinks;
@@ -67,7 +68,11 @@ public record OverviewTask(
             .map(LondonTime::lastDay)
             .map(day -> introduction(task, day.isBefore(today)) + CaseDates.full(day, today) + ".");
     Optional<String> about = SubjectView.about(task, view);
-    return Stream.of(about, group, date).flatMap(Optional::stream).collect(Collectors.joining(" "));
+    Optional<String> owners =
+        AwaitedOwners.of(view, task.review(), task.step()).map(text -> text + ".");
+    return Stream.of(about, owners, group, date)
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(" "));
   }
 
   static DueLabel due(Task task, CaseView view) {
@@ -80,7 +85,8 @@ public record OverviewTask(
             .flatMap(due -> due.late(now));
     return task.dueBefore()
         .map(before -> DueLabel.of(before, task.isTarget(), lateBy, now))
-        .orElse(new DueLabel("", ""));
+        .orElseGet(
+            () -> new DueLabel(AwaitedOwners.of(view, task.review(), task.step()).orElse(""), ""));
   }
 
   private static String introduction(Task task, boolean passed) {
