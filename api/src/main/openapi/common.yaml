@@ -723,7 +723,7 @@ components:
             - case-set-aside
             - case-passed-on
             - review-set-aside
-                        - review-continued
+            - review-continued
             - recommendation-proposed
             - action-proposed
             - proposal-removed

@@ -241,9 +241,9 @@ class CaseEntryDescriptionsTest {
       138 Action proposed | Northshire Police, due 1 April 2026.
       139 Proposal removed
       140 Proposal adopted as action 2
-      141 Fact check of version 2 of a document requested | To be sent to Police.
+      141 Fact check of version 2 of a document requested | To be sent to Northshire Police.
       142 Fact check of a document declined
-      143 Version 2 of a document sent to Police | Comments are due by 1 April 2026.
+      143 Version 2 of a document sent to Northshire Police | Comments are due by 1 April 2026.
       144 More time requested for action 1 | Until 1 April 2026.
       145 More time declined for action 1
       """;

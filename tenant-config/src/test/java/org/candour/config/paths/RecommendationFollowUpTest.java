@@ -1,27 +1,35 @@
 package org.candour.config.paths;
 
-import org.candour.config.PolicyFixtures;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.engine.Northshire;
-import org.junit.jupiter.api.DisplayName;
-import org.candour.domain.criteria.Value;
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.paths.CaseDriver.REVIEW;
 import static org.candour.config.paths.CaseDriver.text;
+
+import java.util.Map;
+import java.util.Optional;
+import org.candour.config.PolicyFixtures;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.JournalEvent;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @DisplayName("Following up an adopted recommendation")
 class RecommendationFollowUpTest {
-private static final JournalEvent ADOPTED = new Recommended("recommendation-1", REVIEW, Optional.empty(),
-Map.of(Recommended.TEXT, text("Train staff."), Recommended.FROM_REPORT, new Value.YesNo(true)));
+  private static final JournalEvent ADOPTED =
+      new Recommended(
+          "recommendation-1",
+          REVIEW,
+          Optional.empty(),
+          Map.of(
+              Recommended.TEXT,
+              text("Train staff."),
+              Recommended.FROM_REPORT,
+              new Value.YesNo(true)));
 
-private static final String POLICY = PolicyFixtures.HEADER + """
+  private static final String POLICY =
+      PolicyFixtures.HEADER
+          + """
           tags: { business-unit: the business unit }
           agencies: { council: { name: Northshire Council } }
           posts: { manager: { name: Manager, is: business-unit } }
@@ -40,33 +48,38 @@ private static final String POLICY = PolicyFixtures.HEADER + """
                 plan: { duty: Plan agreed, who: manager, after: [found, { decide: review }], rule: NS-01, makes: actions }
           """;
 
-private static CaseDriver decided(String option, JournalEvent recommendation) {
-CaseDriver driver = CaseDriver.of(PolicyFixtures.parse(POLICY)).post("manager").by("manager");
-driver.refers("local", "council", Map.of(), Map.of()).does(recommendation);
-return driver.does(driver.decides("decide", option, Map.of()));
-}
+  private static CaseDriver decided(String option, JournalEvent recommendation) {
+    CaseDriver driver = CaseDriver.of(PolicyFixtures.parse(POLICY)).post("manager").by("manager");
+    driver.refers("local", "council", Map.of(), Map.of()).does(recommendation);
+    return driver.does(driver.decides("decide", option, Map.of()));
+  }
 
-@Test
-void keeps_the_review_open_when_no_step_is_left_until_it_has_a_reason() {
-CaseDriver driver = decided("none", ADOPTED);
-assertThat(driver.assessment().concluded()).isFalse();
-assertThat(driver.review().ended()).isEmpty();
+  @Test
+  void keeps_the_review_open_when_no_step_is_left_until_it_has_a_reason() {
+    CaseDriver driver = decided("none", ADOPTED);
+    assertThat(driver.assessment().concluded()).isFalse();
+    assertThat(driver.review().ended()).isEmpty();
 
-driver.does(new RecommendationAnswered("recommendation-1", RecommendationAnswered.Response.NOT_ACCEPTED, Optional.empty(), Map.of("reason", text("Done last year."))));
-assertThat(driver.assessment().concluded()).isTrue();
-assertThat(driver.review().ended()).isPresent();
-}
+    driver.does(
+        new RecommendationAnswered(
+            "recommendation-1",
+            RecommendationAnswered.Response.NOT_ACCEPTED,
+            Optional.empty(),
+            Map.of("reason", text("Done last year."))));
+    assertThat(driver.assessment().concluded()).isTrue();
+    assertThat(driver.review().ended()).isPresent();
+  }
 
-@Test
-void leaves_a_stored_review_complete() {
-JournalEvent stored = ADOPTED.withAnswers(Map.of(Recommended.TEXT, text("Train staff.")));
-assertThat(decided("none", stored).assessment().concluded()).isTrue();
-}
+  @Test
+  void leaves_a_stored_review_complete() {
+    JournalEvent stored = ADOPTED.withAnswers(Map.of(Recommended.TEXT, text("Train staff.")));
+    assertThat(decided("none", stored).assessment().concluded()).isTrue();
+  }
 
-@Test
-void is_left_to_a_plan_step_and_does_not_stand_in_for_the_full_reviews_own() {
-CaseDriver driver = decided("review", ADOPTED);
-assertThat(driver.review().owesActionsSince()).isEmpty();
-assertThat(driver.refused(driver.done("found"))).contains("recommendations first");
-}
+  @Test
+  void is_left_to_a_plan_step_and_does_not_stand_in_for_the_full_reviews_own() {
+    CaseDriver driver = decided("review", ADOPTED);
+    assertThat(driver.review().owesActionsSince()).isEmpty();
+    assertThat(driver.refused(driver.done("found"))).contains("recommendations first");
+  }
 }

@@ -31,6 +31,8 @@ import org.candour.application.Casework;
 import org.candour.application.assurance.audit.AuditFormView;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.AuditCommand.AnswerAudit;
 import org.candour.application.common.command.AuditCommand.Asked;
@@ -39,6 +41,7 @@ import org.candour.application.common.command.AuditCommand.RecordAuditSubject;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.messaging.mail.OutboxRepository;
@@ -54,13 +57,17 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditAnswer;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.validation.Strictness;
+import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.RequestOptions;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
@@ -484,6 +491,55 @@ class AuditTest {
     assertThat(view(SCHOOLS, audit).audit().subjects())
         .extracting(AuditSubject::name)
         .containsExactly("Erased");
+  }
+
+  @Test
+  void a_self_assessment_can_be_given_more_time() {
+    String audit = selfAssessment(Set.of("org-1"));
+    CaseView own = casework.cases().view(ACADEMY, audit).orElseThrow();
+    ReturnView request =
+        casework.returns().view(ACADEMY, AgencyRequestCard.outstanding(own).get(0)).orElseThrow();
+    assertThat(RequestOptions.of(request).moreTime()).endsWith("/self-assessments/org-1/more-time");
+
+    LocalDate until = TODAY.plusDays(30);
+    done(
+        casework
+            .returnRequests()
+            .change(
+                ACADEMY,
+                audit,
+                new ReturnChangeCommand.RequestMoreTime(
+                    "review-1", "self-assessments", "org-1", until, "Exams."),
+                NOW));
+    CaseView asked = casework.cases().view(MK_UNIT, audit).orElseThrow();
+    assertThat(asked.tasks())
+        .anyMatch(shown -> shown.own() && shown.task().name().endsWith("for more time"));
+    long proposal = ReturnProposal.pendingIn(asked.assessment(), asked.history()).get(0).sequence();
+    done(
+        casework
+            .returnRequests()
+            .change(
+                MK_UNIT,
+                audit,
+                new ReturnChangeCommand.AnswerReturnProposal(
+                    "review-1",
+                    "self-assessments",
+                    "org-1",
+                    proposal,
+                    true,
+                    Optional.empty(),
+                    "",
+                    false),
+                NOW));
+
+    assertThat(
+            AgencyReturn.find(
+                    casework.cases().view(ACADEMY, audit).orElseThrow().assessment(),
+                    "review-1",
+                    "self-assessments",
+                    "org-1")
+                .flatMap(AgencyReturn::dueDate))
+        .contains(until);
   }
 
   @Test

@@ -66,7 +66,7 @@ public class ReturnProposalController extends AbstractReturnController {
         .submit(
             data,
             options -> changes.change(user(), reference, command(data), options),
-            ReturnUrls.form(view, find(view)),
+            backUrl(view),
             FlashMessage.PROPOSAL_SENT);
   }
 
@@ -74,6 +74,13 @@ public class ReturnProposalController extends AbstractReturnController {
     CaseView view = openCase();
     require(new ReturnRights(view.caller(), find(view)).canPropose());
     return view;
+  }
+
+  /** In a matter, such as a self-assessment, the request's page shows what has been asked. */
+  private String backUrl(CaseView view) {
+    return view.assessment().matter().isPresent()
+        ? CaseHeader.url(view)
+        : ReturnUrls.form(view, find(view));
   }
 
   private boolean isForMoreTime() {
@@ -99,7 +106,7 @@ public class ReturnProposalController extends AbstractReturnController {
             FrameworkNames.agency(view.framework(), agency),
             owed.dueDate().map(LondonTime::format).orElse(""),
             ReturnUrls.of(view, owed) + Urls.of(proposal),
-            ReturnUrls.form(view, owed),
+            backUrl(view),
             view.accessManagement().canManage()
                 ? CaseHeader.url(view.caller(), reference) + "/access"
                 : "",
