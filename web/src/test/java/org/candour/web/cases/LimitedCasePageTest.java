@@ -38,10 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LimitedCasePageTest {
   private static final BusinessUnitContact MANAGER =
       new BusinessUnitContact(
-          "Grace <Field>",
-          "business manager",
-          Optional.of("01632 960 118 ext. 4"),
-          Optional.empty());
+          "Grace <Field>", "business manager", Optional.of("01632 960 118 ext. 4"));
 
   static Optional<ReturnView> request(CaseView view, String agency) {
     return ReturnViewFixture.agencyStep(view).map(step -> ReturnViewFixture.of(view, step, agency));

@@ -134,7 +134,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   }
 
   /** Returns whom the owner of an action can ask for help; empty if they cannot see the action. */
-  public Optional<BusinessUnitContact> contact(TenantUser user, String reference) {
+  public Optional<BusinessUnitContact.WithAddress> contact(TenantUser user, String reference) {
     return queries.find(
         user,
         ReadKind.ACTIONS,

@@ -16,8 +16,10 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.people.InvitedPerson;
 
 /** The member of the business unit whom an agency contact can ask for help. */
-public record BusinessUnitContact(
-    String name, String role, Optional<String> telephone, Optional<String> email) {
+public record BusinessUnitContact(String name, String role, Optional<String> telephone) {
+
+  /** A contact, with the email address that takes files. */
+  public record WithAddress(BusinessUnitContact contact, Optional<String> email) {}
 
   /**
    * Prefers a member with a telephone number, and among those the one who last worked on the case.
@@ -27,7 +29,7 @@ public record BusinessUnitContact(
    */
   static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
     return member(request, caseFile)
-        .map(person -> of(request, person, request.data().telephone(person), Optional.empty()));
+        .map(person -> of(request, person, request.data().telephone(person)));
   }
 
   private static Optional<PersonId> member(RequestContext request, Optional<CaseFile> caseFile) {
@@ -51,42 +53,34 @@ public record BusinessUnitContact(
    * Like {@link #find}, for someone who has files to send. The letterhead supplies a missing
    * number, and its address is preferred because it outlasts any one member.
    */
-  public static Optional<BusinessUnitContact> findWithAddress(
-      RequestContext request, CaseFile caseFile) {
+  public static Optional<WithAddress> findWithAddress(RequestContext request, CaseFile caseFile) {
     Optional<LetterheadRow> office =
         request.repository(LetterheadRepository.class).find(request.partnership());
+    Optional<String> officeNumber =
+        office.map(LetterheadRow::telephone).filter(number -> !number.isBlank());
+    Optional<String> officeEmail =
+        office.map(LetterheadRow::email).filter(email -> !email.isBlank());
     return member(request, Optional.of(caseFile))
         .map(
             person ->
-                of(
-                    request,
-                    person,
-                    request
-                        .data()
-                        .telephone(person)
-                        .or(
-                            () ->
-                                office
-                                    .map(LetterheadRow::telephone)
-                                    .filter(number -> !number.isBlank())),
-                    office
-                        .map(LetterheadRow::email)
-                        .filter(address -> !address.isBlank())
-                        .or(
-                            () ->
-                                request.tx().appointments().people(request.partnership()).stream()
-                                    .filter(row -> row.person().equals(person))
-                                    .findFirst()
-                                    .flatMap(PersonRow::address))));
+                new WithAddress(
+                    of(request, person, request.data().telephone(person).or(() -> officeNumber)),
+                    officeEmail.or(() -> emailOf(request, person))));
+  }
+
+  private static Optional<String> emailOf(RequestContext request, PersonId person) {
+    return request.tx().appointments().people(request.partnership()).stream()
+        .filter(row -> row.person().equals(person))
+        .findFirst()
+        .flatMap(PersonRow::address);
   }
 
   private static BusinessUnitContact of(
-      RequestContext request, PersonId person, Optional<String> telephone, Optional<String> email) {
+      RequestContext request, PersonId person, Optional<String> telephone) {
     PartnershipData data = request.data();
     return new BusinessUnitContact(
         data.nameOf(person),
         CapacityFormatter.of(person, data, request.framework(), request.today()),
-        telephone,
-        email);
+        telephone);
   }
 }

@@ -74,7 +74,7 @@ public record ActionPage(
   static ActionPage of(
       ActionView view,
       List<AgencyRepresentatives> agencies,
-      Optional<BusinessUnitContact> contact,
+      Optional<BusinessUnitContact.WithAddress> contact,
       LocalDate today) {
     ActionStatus action = view.action();
     ActionLine line = ActionLine.of(view, today);
@@ -92,10 +92,10 @@ public record ActionPage(
         view.canAttach() || view.canManage() ? files : "",
         impact(view),
         moreTime(view),
-        ContactCard.of(contact),
+        ContactCard.of(contact.map(BusinessUnitContact.WithAddress::contact)),
         contact
             .filter(any -> !view.inCase() && action.state().isOutstanding())
-            .map(found -> found.name() + found.email().map(" at "::concat).orElse(""))
+            .map(found -> found.contact().name() + found.email().map(" at "::concat).orElse(""))
             .orElse(""));
   }
 

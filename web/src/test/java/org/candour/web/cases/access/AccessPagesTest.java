@@ -71,8 +71,7 @@ class AccessPagesTest {
 
   private static FormFlow flow(AccessView view) {
     BusinessUnitContact contact =
-        new BusinessUnitContact(
-            "Grace Field", "business manager", Optional.of("01632 960118"), Optional.empty());
+        new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"));
     return flowOf(
         "access/access.vm",
         AccessPage.of(view, "/p/x/cases/T-1", Optional.of(contact), Optional.empty()));

@@ -8,13 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.candour.engine.assessment.TimeRequest;
-import org.candour.web.reviews.actions.ActionPlanPage;
-import org.candour.web.reviews.actions.ActionsPage;
-import org.candour.web.reviews.actions.ActionTimeForms;
-import org.candour.web.reviews.actions.AddActionsForm;
-import org.candour.web.reviews.actions.ActionPage;
-import org.candour.application.work.home.BusinessUnitContact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
@@ -37,6 +30,7 @@ import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilt
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ImportedAction;
 import org.candour.application.reviews.actions.ListedAction;
+import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.document.read.table.Cell;
 import org.candour.document.read.table.Sheet;
 import org.candour.document.read.table.TableReader;
@@ -51,6 +45,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.TimeRequest;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
@@ -169,32 +164,73 @@ class ActionPagesTest {
   }
 
   @Test
-void tell_an_outside_owner_whom_to_ring_and_let_them_ask_for_more_time() {
-ActionView unit = action(planned(false));
-Caller caller = unit.caller();
-ActionView own = new ActionView(new Caller(caller.user(), "Hannah Voss", List.of(), Set.of(unit.action().agency()), false, false, caller.framework()),
-unit.reference(), false, false, unit.action(), unit.owner(), Optional.empty(), Optional.empty(), unit.origin(), List.of(), true, Map.of(), Optional.empty(), Optional.empty());
-BusinessUnitContact contact = new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118"), Optional.of("unit@example.org"));
+  void tell_an_outside_owner_whom_to_ring_and_let_them_ask_for_more_time() {
+    ActionView unit = action(planned(false));
+    Caller caller = unit.caller();
+    ActionView own =
+        new ActionView(
+            new Caller(
+                caller.user(),
+                "Hannah Voss",
+                List.of(),
+                Set.of(unit.action().agency()),
+                false,
+                false,
+                caller.framework()),
+            unit.reference(),
+            false,
+            false,
+            unit.action(),
+            unit.owner(),
+            Optional.empty(),
+            Optional.empty(),
+            unit.origin(),
+            List.of(),
+            true,
+            Map.of(),
+            Optional.empty(),
+            Optional.empty());
+    var contact =
+        new BusinessUnitContact.WithAddress(
+            new BusinessUnitContact("Grace Field", "business manager", Optional.of("01632 960118")),
+            Optional.of("unit@example.org"));
 
-assertThat(rendered("actions/action.vm", ActionPage.of(own, List.of(), Optional.of(contact), TODAY)))
-.contains("tel:01632960118", "Grace Field at unit@example.org", "/actions/1/more-time").doesNotContain("Attach evidence");
-assertThat(rendered("actions/action.vm", ActionPage.of(unit, List.of(), Optional.empty(), TODAY))).contains("Attach evidence").doesNotContain("/more-time");
-assertThat(TestPageRenderer.html(new ActionTimeForms(own, TODAY).request().show())).contains("Your action is due on 30 March 2026", "When can you complete it by?");
-}
+    assertThat(
+            rendered(
+                "actions/action.vm", ActionPage.of(own, List.of(), Optional.of(contact), TODAY)))
+        .contains("tel:01632960118", "Grace Field at unit@example.org", "/actions/1/more-time")
+        .doesNotContain("Attach evidence");
+    assertThat(
+            rendered("actions/action.vm", ActionPage.of(unit, List.of(), Optional.empty(), TODAY)))
+        .contains("Attach evidence")
+        .doesNotContain("/more-time");
+    assertThat(TestPageRenderer.html(new ActionTimeForms(own, TODAY).request().show()))
+        .contains("Your action is due on 30 March 2026", "When can you complete it by?");
+  }
 
-@Test
-void agree_to_more_time_by_changing_the_action() {
-CaseView view = planned(false);
-ActionTimeForms forms = new ActionTimeForms(action(view), TODAY);
-TimeRequest request = new TimeRequest(LAST.plusDays(7), TODAY, new Value.Text("Our <trainer> is away."), TimeRequest.State.PENDING, Optional.empty());
+  @Test
+  void agree_to_more_time_by_changing_the_action() {
+    CaseView view = planned(false);
+    ActionTimeForms forms = new ActionTimeForms(action(view), TODAY);
+    TimeRequest request =
+        new TimeRequest(
+            LAST.plusDays(7),
+            TODAY,
+            new Value.Text("Our <trainer> is away."),
+            TimeRequest.State.PENDING,
+            Optional.empty());
 
-assertThat(TestPageRenderer.html(forms.answer(view, request).show())).contains("Our &lt;trainer&gt; is away.", "Agree to Monday 6 April");
-assertThat(forms.answerCommand(FormData.empty().with("answer", "agree"), request))
-.isInstanceOfSatisfying(ActionCommand.ChangeAction.class, change -> assertThat(change.dueOn()).isEqualTo(request.until()));
-assertThat(forms.answerCommand(FormData.empty().with("answer", "decline"), request)).isInstanceOf(ActionCommand.DeclineActionTime.class);
-}
+    assertThat(TestPageRenderer.html(forms.answer(view, request).show()))
+        .contains("Our &lt;trainer&gt; is away.", "Agree to Monday 6 April");
+    assertThat(forms.answerCommand(FormData.empty().with("answer", "agree"), request))
+        .isInstanceOfSatisfying(
+            ActionCommand.ChangeAction.class,
+            change -> assertThat(change.dueOn()).isEqualTo(request.until()));
+    assertThat(forms.answerCommand(FormData.empty().with("answer", "decline"), request))
+        .isInstanceOf(ActionCommand.DeclineActionTime.class);
+  }
 
-private static ImportedAction imported(Caller caller, String agency) {
+  private static ImportedAction imported(Caller caller, String agency) {
     Optional<LocalDate> none = Optional.empty();
     PastItem item =
         new PastItem(

@@ -97,7 +97,7 @@ class HomePageTest {
         everyCase
             ? Optional.empty()
             : Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
-        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty(), Optional.empty())),
+        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())),
         List.of());
   }
 
