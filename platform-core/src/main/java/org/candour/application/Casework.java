@@ -175,7 +175,7 @@ public class Casework {
 
   @Produces
   public CaseOverviewService overview() {
-    return new CaseOverviewService(queries);
+    return new CaseOverviewService(queries, documents());
   }
 
   @Produces

@@ -1,6 +1,9 @@
 package org.candour.engine.progress;
 
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
@@ -48,6 +51,23 @@ public record StatutoryClock(
     return unit == Unit.MONTH || over < 1
         ? Character.toUpperCase(state.charAt(0)) + state.substring(1)
         : Plural.count(over, unit.noun) + " " + state;
+  }
+
+  /** Returns a copy with another mark, unless its step has one or its day is off the clock. */
+  public StatutoryClock with(String label, String step, LocalDate day, boolean done) {
+    if (day.isBefore(start)
+        || day.isAfter(due)
+        || marks.stream().anyMatch(mark -> mark.step().equals(step))) {
+      return this;
+    }
+    double offset =
+        (double) ChronoUnit.DAYS.between(start, day)
+            / Math.max(1, ChronoUnit.DAYS.between(start, due));
+    List<Mark> all = new ArrayList<>(marks);
+    all.add(new Mark(label, step, day, offset, done));
+    all.sort(Comparator.comparing(Mark::day));
+    return new StatutoryClock(
+        caption, deadline, start, firstDay, due, unit, length, position, elapsed, passed, all);
   }
 
   /** What a clock counts. */

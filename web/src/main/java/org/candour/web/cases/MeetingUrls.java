@@ -17,7 +17,7 @@ public final class MeetingUrls {
     return meeting(view, link) + "/packs?case=" + Urls.encode(view.reference());
   }
 
-  private static String meeting(CaseView view, CaseView.MeetingLink link) {
+  public static String meeting(CaseView view, CaseView.MeetingLink link) {
     return Urls.inPartnership(view.caller(), "meetings", link.body(), link.meeting());
   }
 }

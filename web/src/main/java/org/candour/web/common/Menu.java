@@ -28,9 +28,17 @@ record Menu(String base, MenuSection current) {
               current == MenuSection.SCRUTINY ? ScrutineerMenu.AUDITS : ScrutineerMenu.HOME);
       case CHAIR -> List.of(home, overview, cases, meetings, business, actions, learning);
       case MEMBER -> List.of(home, cases, meetings, business, actions, learning);
-      case REVIEWER -> List.of(link("Your reviews", MenuSection.WORK), meetings);
+      case REVIEWER -> List.of(ownReviews(), meetings);
       case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions, learning);
     };
+  }
+
+  /** A reviewer has no list of cases, so a case belongs under their reviews. */
+  private Link ownReviews() {
+    return new Link(
+        "Your reviews",
+        base + MenuSection.WORK.path(),
+        current.menuItem() == MenuSection.WORK || current.menuItem() == MenuSection.CASES);
   }
 
   private Link link(String text, MenuSection section) {

@@ -19,6 +19,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
@@ -26,7 +27,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.StepStatus;
 
 /** Reads what a case's Overview and History tabs show, each in one transaction. */
-public record CaseOverviewService(QueryRunner queries) {
+public record CaseOverviewService(QueryRunner queries, DocumentService documents) {
   /**
    * A case with what its overview page needs besides.
    *
@@ -34,13 +35,15 @@ public record CaseOverviewService(QueryRunner queries) {
    * @param respondents who can respond for each agency whose return is outstanding; empty outside
    *     the business unit
    * @param contacts contact with the family, once it has begun and if the reader handles it
+   * @param reviewer empty unless the reader is the reviewer of one of its reviews
    */
   public record CaseOverview(
       CaseTaskList tasks,
       boolean intact,
       Map<String, Respondents> respondents,
       Optional<ContactsView> contacts,
-      Background background) {
+      Background background,
+      Optional<ReviewerPapers> reviewer) {
     public CaseView view() {
       return tasks.view();
     }
@@ -78,6 +81,8 @@ public record CaseOverviewService(QueryRunner queries) {
             (request, opened) -> {
               CaseTaskList tasks = CaseTaskList.read(request, opened, ownTasks);
               CaseView view = tasks.view();
+              List<CommissionView.OfReview> commissions =
+                  CommissionService.withReviewers(request, opened, view);
               return Optional.of(
                   new CaseOverview(
                       tasks,
@@ -85,9 +90,12 @@ public record CaseOverviewService(QueryRunner queries) {
                       ReturnRequestService.outstandingRespondents(request, opened),
                       contacts(request, opened, view),
                       new Background(
-                          LinkedCase.of(request, view),
-                          CommissionService.withReviewers(request, opened, view),
-                          telephones(request))));
+                          LinkedCase.of(request, view), commissions, telephones(request)),
+                      commissions.stream()
+                              .anyMatch(
+                                  commission -> commission.ownReview() && !commission.commissions())
+                          ? Optional.of(ReviewerPapers.read(request, opened, view, documents))
+                          : Optional.empty()));
             });
   }
 

@@ -57,31 +57,40 @@ public record DocumentService(
    */
   public Optional<List<String>> namesFound(DocumentsView all, DocumentView document) {
     CaseView view = all.caseView();
+    return draftToCheck(document)
+        .filter(draft -> !all.onlyChecksFacts(document))
+        .flatMap(
+            draft ->
+                queries.ofCase(
+                    view.caller().user(),
+                    view.reference(),
+                    (request, opened) -> namesFound(request, opened, document)));
+  }
+
+  /** The same for the author of a document, in a case that they are already reading. */
+  public Optional<List<String>> namesFound(
+      RequestContext request, RequestContext.OpenedCase opened, DocumentView document) {
+    return draftToCheck(document)
+        .flatMap(draft -> attachments.text(request, draft.version().file().id()))
+        .map(new SignOffCheck(request, opened.row(), opened.journal().entries())::wordsFoundIn);
+  }
+
+  private static Optional<DocumentView.Version> draftToCheck(DocumentView document) {
     return document
         .latest()
-        .filter(latest -> latest.state() == FileView.State.OPENS && !all.onlyChecksFacts(document))
+        .filter(latest -> latest.state() == FileView.State.OPENS)
         .filter(
             latest ->
                 latest.status() == DocumentView.Status.DRAFT
                     || latest.status() == DocumentView.Status.NOT_SIGNED_OFF)
         .filter(
-            latest ->
-                view.assessment()
-                    .review(document.review())
-                    .filter(
-                        review -> SignOffCheck.appliesTo(review.type(), document.document().id()))
-                    .isPresent())
-        .flatMap(
-            latest ->
-                queries.ofCase(
-                    view.caller().user(),
-                    view.reference(),
-                    (request, opened) ->
-                        attachments
-                            .text(request, latest.version().file().id())
-                            .map(
-                                new SignOffCheck(request, opened.row(), opened.journal().entries())
-                                    ::wordsFoundIn)));
+            latest -> SignOffCheck.appliesTo(document.document().type(), document.document().id()));
+  }
+
+  /** Returns the documents of a case that the caller is already reading. */
+  public static DocumentsView read(
+      RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
+    return new DocumentsViewBuilder(request, opened, view).build();
   }
 
   /** Returns the documents and logs the access. Empty if the user has no access to the case. */

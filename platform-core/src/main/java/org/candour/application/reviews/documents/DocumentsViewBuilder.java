@@ -40,9 +40,13 @@ final class DocumentsViewBuilder {
   private final Map<Long, FileView.State> files = new HashMap<>();
 
   DocumentsViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+    this(request, opened, new CaseViewBuilder(request).ofCase(opened));
+  }
+
+  DocumentsViewBuilder(RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
     this.request = request;
     this.opened = opened;
-    this.view = new CaseViewBuilder(request).ofCase(opened);
+    this.view = view;
     Set<Long> visible =
         view.history().stream()
             .map(JournalEntry::sequence)

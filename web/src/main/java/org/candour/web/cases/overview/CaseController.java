@@ -86,6 +86,10 @@ public class CaseController extends AbstractPageController {
                     "matters/matter.vm",
                     CaseHeader.subpage(view, view.title()),
                     matter.with(page, view)))
+        .or(
+            () ->
+                ReviewerPageBuilder.of(overview, page)
+                    .map(own -> PageResponses.show("cases/reviewer.vm", frame, own)))
         .orElseGet(() -> PageResponses.show("cases/case.vm", frame, page));
   }
 
