@@ -7,9 +7,16 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessService;
+import org.candour.application.cases.returns.CaseContactService;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.application.people.EnrolledContact;
+import org.candour.application.people.organisations.OrganisationService;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.time.LondonTime;
@@ -22,6 +29,8 @@ import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.people.InvitationLinkPage;
+import org.candour.web.people.organisations.OrganisationsController;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a case's Actions and learning tab, and lets the business unit add to its action plan. */
@@ -31,6 +40,9 @@ public class ActionPlanController extends AbstractPageController {
   @Inject ActionService actionService;
   @Inject LearningService learningService;
   @Inject AccessService accessService;
+  @Inject OrganisationService organisationService;
+  @Inject CaseContactService contactService;
+  @Inject EmailAvailability email;
 
   @GET
   public Response plan() {
@@ -62,6 +74,10 @@ public class ActionPlanController extends AbstractPageController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response add(FormData data) {
     CaseView view = openToManage();
+    NewOwnerFields newOwner = new NewOwnerFields(data);
+    if (newOwner.isUsed()) {
+      return addOwner(view, newOwner);
+    }
     return addFlow(view, data)
         .reloading(() -> addFlow(openToManage(), data))
         .submit(
@@ -88,6 +104,51 @@ public class ActionPlanController extends AbstractPageController {
             onCase(() -> form.command(data)),
             ActionPlanPage.url(form.view()),
             FlashMessage.RECORDED);
+  }
+
+  /** Adds an organisation or contact, and shows the form again with its actions still unsaved. */
+  private Response addOwner(CaseView view, NewOwnerFields fields) {
+    FormFlow flow =
+        unchecked(view, fields.form(), "", List.of())
+            .check(sent -> fields.validate())
+            .refusals(fields::atControls);
+    return flow.ifValid(
+        fields.form(),
+        () -> {
+          OrganisationCommand command = fields.command(!email.hasServer());
+          if (command instanceof OrganisationCommand.AddContact add) {
+            return flow.submit(
+                fields.form(),
+                options -> contactService.add(user(), reference, add, false, options),
+                contact -> ownerAdded(fields, add.organisation(), contact));
+          }
+          return flow.submit(
+              fields.form(),
+              options -> organisationService.execute(user(), command, options),
+              saved -> ownerAdded(fields, saved.organisation(), saved.contact()));
+        });
+  }
+
+  private Response ownerAdded(
+      NewOwnerFields fields, String organisation, Optional<EnrolledContact> contact) {
+    FormData data = AddActionsForm.withOwner(fields.cleared(), organisation);
+    String banner =
+        "Owner added. "
+            + contact.map(added -> OrganisationsController.describe(added) + " ").orElse("")
+            + "Now check and save the actions.";
+    List<InvitationLinkPage> links =
+        contact.flatMap(EnrolledContact::link).stream()
+            .map(link -> InvitationLinkPage.of(link, request))
+            .toList();
+    return FormFlow.keepingDraft(unchecked(openToManage(), data, banner, links).show(data));
+  }
+
+  private FormFlow unchecked(
+      CaseView view, FormData data, String banner, List<InvitationLinkPage> links) {
+    return FormFlow.of(
+        form ->
+            AddActionsForm.page(
+                view, accessService.contacts(user(), reference), data, banner, links));
   }
 
   private FormFlow addFlow(CaseView view, FormData data) {

@@ -19,6 +19,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
+import org.candour.web.people.InvitationLinkPage;
 
 /**
  * The form that adds a recommendation and several actions at once. It has a fixed number of slots
@@ -88,7 +89,7 @@ final class AddActionsForm {
   static FormFlow flow(
       CaseView view, Supplier<List<AgencyRepresentatives>> agencies, FormData data) {
     FormFlow flow =
-        FormFlow.of(form -> page(view, agencies.get(), data))
+        FormFlow.of(form -> page(view, agencies.get(), data, "", List.of()))
             .acceptingPastEvent()
             .controls(RECOMMENDS, HOW)
             .check(AddActionsForm::missingRecommendation);
@@ -112,7 +113,22 @@ final class AddActionsForm {
         HOW.find(data));
   }
 
-  private static FormPage page(CaseView view, List<AgencyRepresentatives> agencies, FormData data) {
+  /** Returns the form with this owner given to the first action that has none. */
+  static FormData withOwner(FormData data, String agency) {
+    return SLOTS.stream()
+        .filter(slot -> !isEntered(slot.owner(), data))
+        .findFirst()
+        .filter(slot -> slot.number() == 1 || slot.isFilled(data))
+        .map(slot -> data.with(slot.owner().name(), agency))
+        .orElse(data);
+  }
+
+  static FormPage page(
+      CaseView view,
+      List<AgencyRepresentatives> agencies,
+      FormData data,
+      String banner,
+      List<InvitationLinkPage> links) {
     List<AddActionsPage.Entry> entries =
         SLOTS.stream()
             .filter(slot -> slot.number() <= USUAL_SLOTS || slot.isFilled(data))
@@ -123,8 +139,8 @@ final class AddActionsForm {
             .toList();
     return new FormPage(
         "actions/add.vm",
-        CaseHeader.subpage(view, "Add recommendations and actions"),
-        AddActionsPage.of(view, agencies, entries));
+        CaseHeader.subpage(view, "Add recommendations and actions").withBanner(banner),
+        AddActionsPage.of(view, agencies, entries, links));
   }
 
   private static List<FieldError> missingRecommendation(FormData data) {

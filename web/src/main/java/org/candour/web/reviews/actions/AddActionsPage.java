@@ -12,6 +12,8 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.people.InvitationLinkPage;
+import org.candour.web.people.organisations.OrganisationFields;
 
 /**
  * View model of the page that adds recommendations and actions.
@@ -30,8 +32,19 @@ public record AddActionsPage(
     boolean needsMeasure,
     List<ActionOwner.Group> owners,
     List<Option> types,
-    List<Entry> actions) {
+    List<Entry> actions,
+    NewOwner newOwner) {
   private static final int EXCERPT_LENGTH = 90;
+
+  /**
+   * The part that adds an organisation or a contact.
+   *
+   * @param listed the organisations that can be given a contact
+   * @param parents the agencies that a new one can come under
+   * @param links the invitation link of a contact who has just been added, to pass on by hand
+   */
+  public record NewOwner(
+      List<Option> listed, List<Option> parents, List<InvitationLinkPage> links) {}
 
   /** The slot for one action. */
   public record Entry(int number, boolean shown) {}
@@ -43,6 +56,14 @@ public record AddActionsPage(
 
   static AddActionsPage of(
       CaseView view, List<AgencyRepresentatives> agencies, List<Entry> actions) {
+    return of(view, agencies, actions, List.of());
+  }
+
+  static AddActionsPage of(
+      CaseView view,
+      List<AgencyRepresentatives> agencies,
+      List<Entry> actions,
+      List<InvitationLinkPage> links) {
     String back = ActionPlanPage.url(view);
     List<ReviewStatus> reviews = view.assessment().reviews();
     return new AddActionsPage(
@@ -55,7 +76,11 @@ public record AddActionsPage(
         reviews.stream().anyMatch(review -> ActionValidator.needsMeasures(review.type())),
         ActionOwner.groups(agencies),
         typesOf(reviews),
-        actions);
+        actions,
+        new NewOwner(
+            agencies.stream().map(agency -> new Option(agency.agency(), agency.name())).toList(),
+            OrganisationFields.agencyOptions(view.caller().framework()),
+            links));
   }
 
   /**
