@@ -10,8 +10,8 @@ import org.candour.domain.form.Field;
  * A family member or practitioner whom a review may contact.
  *
  * @param description their relationship to the subject, or their role and organisation
- * @param listedAt the sequence number of the entry that put them on the list; 0 for a subject with
- *     whom nothing has been recorded yet
+ * @param listedAt the sequence number of the entry that put them on the list; 0 for a subject or
+ *     child with whom nothing has been recorded yet
  * @param details their contact details by {@link ContactFields} id
  */
 public record Contact(
@@ -31,8 +31,8 @@ public record Contact(
   }
 
   /**
-   * Whether steps are owed to them. A subject may be an infant, so none is until their contact
-   * details or a first step are recorded.
+   * Whether steps are owed to them. A subject or a child may be an infant, so none is until their
+   * contact details or a first step are recorded.
    */
   public boolean isIncluded() {
     return listedAt > 0;

@@ -5,9 +5,11 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,9 +32,11 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * The people whom the reviews of a case contact, and what the family has been promised.
  *
- * @param people every living relative, each subject once they are included, and the practitioners
+ * @param people every living adult relative, each subject or child once they are included, and the
+ *     practitioners
+ * @param children the relatives who were children when they were listed, and are not included yet
  */
-public record Contacts(List<Contact> people, List<Promise> promises) {
+public record Contacts(List<Contact> people, List<Contact> children, List<Promise> promises) {
   /** The most practitioners in one case. */
   public static final int MAX_PRACTITIONERS = 100;
 
@@ -43,6 +47,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
 
   public Contacts {
     people = List.copyOf(people);
+    children = List.copyOf(children);
     promises = List.copyOf(promises);
   }
 
@@ -53,6 +58,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     Map<String, Long> listedAt = new LinkedHashMap<>();
     Map<String, Map<String, Value>> details = new HashMap<>();
     Map<String, Promise> promises = new LinkedHashMap<>();
+    Set<String> children = new LinkedHashSet<>();
     for (KnownEntry known : journal.known()) {
       JournalEvent event = known.event();
       if (!known.isActive()) {
@@ -60,13 +66,22 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
       }
       if (event instanceof FamilyEvent.RelativeAdded added && !isSubject.test(added.member())) {
         listedAt.put(added.member(), known.sequence());
+        if (family
+            .member(added.member())
+            .flatMap(member -> member.isChildOn(known.happened().day()))
+            .orElse(false)) {
+          children.add(added.member());
+        }
       } else if (event instanceof ContactDetailsRecorded recorded) {
         listedAt.putIfAbsent(recorded.member(), known.sequence());
+        children.remove(recorded.member());
         Map<String, Value> own = details.computeIfAbsent(recorded.member(), id -> new HashMap<>());
         recorded.answers().forEach((id, value) -> own.put(id, value.open()));
         own.values()
             .removeIf(value -> value instanceof Value.NotKnown || value.displayText().isBlank());
-      } else if (event instanceof ContactEvent.ContactMade made && isSubject.test(made.member())) {
+      } else if (event instanceof ContactEvent.ContactMade made
+          && (isSubject.test(made.member()) || children.contains(made.member()))) {
+        children.remove(made.member());
         listedAt.putIfAbsent(made.member(), known.sequence());
       } else if (event instanceof PromiseMade made) {
         Value text = made.answers().getOrDefault(ContactFields.PROMISE, new Value.NotKnown());
@@ -92,23 +107,28 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     Optional.of(known)));
       }
     }
+    listedAt.keySet().removeAll(children);
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
         (id, sequence) ->
             contact(id, sequence, details.getOrDefault(id, Map.of()), family)
                 .ifPresent(people::add));
-    return new Contacts(people, List.copyOf(promises.values()));
+    return new Contacts(
+        people,
+        children.stream().flatMap(id -> contact(id, 0, Map.of(), family).stream()).toList(),
+        List.copyOf(promises.values()));
   }
 
   /**
-   * Returns the lists with each subject under their own name, and with a living subject even if
-   * they are not yet included.
+   * Returns the lists with each subject under their own name, and with a living subject or child
+   * even if they are not yet included.
    *
    * @param family the family with the case's facts applied, because those hold the subject's name
    *     and death
    */
   public Contacts withSubject(Family family) {
     List<Contact> all = new ArrayList<>(people);
+    all.addAll(children);
     all.replaceAll(
         person ->
             family
@@ -129,7 +149,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     family.subjects().stream()
         .filter(subject -> person(subject.id()).isEmpty())
         .forEach(subject -> contact(subject.id(), 0, Map.of(), family).ifPresent(all::add));
-    return new Contacts(all, promises);
+    return new Contacts(all, List.of(), promises);
   }
 
   private static Optional<Contact> contact(
@@ -163,6 +183,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     return withSubject(family).people().stream()
         .filter(person -> !person.isIncluded())
         .flatMap(person -> family.member(person.id()).stream())
+        .filter(family::isAnySubject)
         .anyMatch(subject -> subject.name().isPresent() && !subject.isChildOn(today).orElse(false));
   }
 
