@@ -11,6 +11,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.RecipientResolver;
 import org.candour.engine.assessment.Assessment;
@@ -72,6 +73,12 @@ public final class PeopleEngine {
   public static Set<PersonId> recipients(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, Owner owner) {
     return new RecipientResolver(caseFile, assessment, review).people(owner);
+  }
+
+  /** Returns everyone whom a duty notifies. */
+  public static Set<PersonId> notifiedBy(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, Step.Obligation duty) {
+    return new RecipientResolver(caseFile, assessment, review).notifiedBy(duty);
   }
 
   /**

@@ -14,7 +14,11 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewAgencies;
@@ -41,6 +45,32 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
     return resolve(recipient)
         .filter(person -> !excluded.contains(person))
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Returns everyone whom a duty notifies. A plan that goes to the agencies also goes to the owners
+   * of its actions, whose agency may have sent no return.
+   */
+  public Set<PersonId> notifiedBy(Step.Obligation duty) {
+    boolean circulatesPlan =
+        duty.items().fills(StepItems.Makes.ACTIONS)
+            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
+    return Stream.concat(
+            duty.recipients().stream().flatMap(recipient -> people(recipient).stream()),
+            circulatesPlan ? actionOwners() : Stream.empty())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Stream<PersonId> actionOwners() {
+    ActionOwners owners = ActionOwners.of(caseFile, authority());
+    List<ActionStatus> actions = whole.plan().ofReview(review.review()).actions();
+    return peopleMatching(
+        person ->
+            !authority().isBusinessUnit(person)
+                && actions.stream()
+                    .anyMatch(
+                        action ->
+                            action.state().isOpen() && owners.isAssignedTo(person, action, false)));
   }
 
   /** Returns the names of the recipients for which the service has no one to notify. */

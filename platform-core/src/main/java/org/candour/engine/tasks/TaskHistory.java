@@ -84,13 +84,13 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
 
   private boolean reachesAll(ProgressEvent.NoticeSent sent, Step.Obligation duty) {
     RecipientResolver recipients = new RecipientResolver(caseFile, assessment, review);
-    return duty.recipients().stream()
-        .allMatch(
-            party ->
-                (recipients.unreachable(party).isEmpty()
+    return sent.to().containsAll(recipients.notifiedBy(duty))
+        && duty.recipients().stream()
+            .allMatch(
+                party ->
+                    recipients.unreachable(party).isEmpty()
                         || (party instanceof Owner.WhoeverReferred
-                            && sent.to().contains(PersonId.REFERRER)))
-                    && sent.to().containsAll(recipients.people(party)));
+                            && sent.to().contains(PersonId.REFERRER)));
   }
 
   /** Delivery completes the step, so the task returns only if the emails have not gone. */

@@ -49,10 +49,10 @@ public record NoticeRecipients(
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
+    PeopleEngine.notifiedBy(caseFile, assessment, review, duty).stream()
+        .filter(person -> !alreadyNotified.contains(person))
+        .forEach(person -> (reached.contains(person) ? to : without).add(person));
     for (Owner owner : duty.recipients()) {
-      PeopleEngine.recipients(caseFile, assessment, review, owner).stream()
-          .filter(person -> !alreadyNotified.contains(person))
-          .forEach(person -> (reached.contains(person) ? to : without).add(person));
       if (new ReferrerNoticeNotifier(context)
           .address(caseFile, assessment, review, owner)
           .isEmpty()) {

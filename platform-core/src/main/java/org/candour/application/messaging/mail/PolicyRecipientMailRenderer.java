@@ -74,11 +74,8 @@ record PolicyRecipientMailRenderer(
 
   private boolean isRecipient(ReviewStatus review, StepStatus step) {
     return step.step() instanceof Step.Obligation duty
-        && duty.recipients().stream()
-            .anyMatch(
-                owner ->
-                    PeopleEngine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
-                        .contains(row.person()));
+        && PeopleEngine.notifiedBy(loaded.caseFile(), loaded.assessment(), review, duty)
+            .contains(row.person());
   }
 
   private MailItem notice(ReviewStatus review, Step step) {
