@@ -69,8 +69,15 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     ProtectionTask.of(caseFile, assessment).ifPresent(task -> byCode.put(task.code(), task));
     List<Task> ranked = new ArrayList<>();
     for (Task task : joint.merged(List.copyOf(byCode.values()))) {
+      boolean awaitsInputs =
+          assessment
+              .review(task.review())
+              .filter(review -> new TaskInputs(review).areMissing(task))
+              .isPresent();
       ranked.add(
-          task.ranked(new Task.Rank(ranked.size(), task.rank().queued(), task.rank().followers())));
+          task.ranked(
+              new Task.Rank(
+                  ranked.size(), task.rank().queued(), task.rank().followers(), awaitsInputs)));
     }
     return List.copyOf(ranked);
   }

@@ -64,7 +64,7 @@ public final class PackTask {
   }
 
   /** Returns the decision whose papers a task sends, if it sends any. */
-  private static Optional<String> papersFor(Task task, ReviewStatus review) {
+  static Optional<String> papersFor(Task task, ReviewStatus review) {
     if (task.kind() == Task.Kind.SEND_PACK) {
       return Optional.of(decisionOf(task));
     }

@@ -139,16 +139,24 @@ public record Task(
    * @param queued whether it waits behind another of its owner's tasks, and so is shown only in the
    *     case
    * @param followers how many tasks are queued behind it
+   * @param awaitsInputs whether what it works on has yet to arrive, so that other work comes first
    */
-  public record Rank(int position, boolean queued, int followers) {
+  public record Rank(int position, boolean queued, int followers, boolean awaitsInputs) {
     public static final Rank FIRST = new Rank(0, false, 0);
+
+    /** Creates the rank of a task that is ready. */
+    public Rank(int position, boolean queued, int followers) {
+      this(position, queued, followers, false);
+    }
   }
 
   /**
    * Orders the tasks of one case: those that are overdue, then those due this week, then by rank.
+   * Unless it is overdue, a task that awaits its inputs comes last.
    */
   public static Comparator<Task> mostUrgent(Instant now) {
     return Comparator.comparing((Task task) -> !task.isOverdue(now))
+        .thenComparing(task -> task.canWaitForInputs(now))
         .thenComparing(
             task ->
                 task.dueBefore()
@@ -183,10 +191,18 @@ public record Task(
     return timing.from().filter(now::isBefore).isPresent();
   }
 
-  /** Whether it is overdue, or due within a week. */
+  /** Whether what it works on has yet to arrive, and it is not overdue. */
+  public boolean canWaitForInputs(Instant now) {
+    return rank.awaitsInputs() && !isOverdue(now);
+  }
+
+  /** Whether it is overdue, or is ready and due within a week. */
   boolean isPressing(Instant now) {
     return isOverdue(now)
-        || dueBefore().filter(due -> due.isAfter(now) && due.isBefore(now.plus(SOON))).isPresent();
+        || (!rank.awaitsInputs()
+            && dueBefore()
+                .filter(due -> due.isAfter(now) && due.isBefore(now.plus(SOON)))
+                .isPresent());
   }
 
   /** Whether its owner should do it now. Commenting and sending a pack lapse at their dates. */
@@ -217,7 +233,7 @@ public record Task(
   }
 
   public Task unqueued() {
-    return ranked(new Rank(rank.position(), false, rank.followers()));
+    return ranked(new Rank(rank.position(), false, rank.followers(), rank.awaitsInputs()));
   }
 
   Task ranked(Rank other) {

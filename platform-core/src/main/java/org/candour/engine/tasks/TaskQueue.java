@@ -55,11 +55,14 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
         && Set.of(Task.Kind.DO, Task.Kind.CHASE, Task.Kind.REQUEST_RETURNS).contains(task.kind());
   }
 
-  /** Agencies need all the time they can get, and diaries fill up, so those tasks come first. */
+  /**
+   * Agencies need all the time they can get, and diaries fill up, so those tasks come first. Work
+   * that is not ready comes last.
+   */
   private Comparator<Task> order() {
-    return Comparator.comparing(
-            (Task task) ->
-                !(task.kind() == Task.Kind.REQUEST_RETURNS && progress.outcome().isEmpty()))
+    return Comparator.comparing(new TaskInputs(review)::areMissing)
+        .thenComparing(
+            task -> !(task.kind() == Task.Kind.REQUEST_RETURNS && progress.outcome().isEmpty()))
         .thenComparing(
             task ->
                 !((task.kind() == Task.Kind.BOOK || task.kind() == Task.Kind.BOOK_AHEAD)

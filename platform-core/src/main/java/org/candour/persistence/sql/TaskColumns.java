@@ -30,7 +30,8 @@ final class TaskColumns {
           "rule",
           "priority",
           "queued",
-          "followers");
+          "followers",
+          "awaits_inputs");
 
   private TaskColumns() {}
 
@@ -52,7 +53,8 @@ final class TaskColumns {
         task.timing().due().map(Task.Due::rule).orElse(""),
         task.rank().position(),
         task.rank().queued(),
-        task.rank().followers());
+        task.rank().followers(),
+        task.rank().awaitsInputs());
   }
 
   /** An earlier release can read only these four values. */
@@ -99,6 +101,10 @@ final class TaskColumns {
             row.getObject("waiting_since", LocalDate.class),
             SqlTimestamps.read(row, "available_from"),
             SqlTimestamps.read(row, "due_at").map(before -> new Task.Due(before, target, rule))),
-        new Task.Rank(row.getInt("priority"), row.getBoolean("queued"), row.getInt("followers")));
+        new Task.Rank(
+            row.getInt("priority"),
+            row.getBoolean("queued"),
+            row.getInt("followers"),
+            row.getBoolean("awaits_inputs")));
   }
 }

@@ -7,18 +7,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.candour.config.PolicyFixtures;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.access.AccessRules;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.OwedTask;
@@ -68,6 +77,34 @@ class CaseTasksTest {
           referral: { rule: NS-G-01 }
           steps:
             family: { duty: Family told, task: Tell the family, for each: family member, who: director, rule: NS-G-01 }
+        moderation:
+          name: Moderation
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            send: { duty: Forms sent, task: Send the forms, requests: forms, needed until: close, who: manager, rule: NS-G-01 }
+            moderate: { duty: Moderated, task: Moderate the forms, after: [send], needed until: close, who: manager, rule: NS-G-01, within: 3 days, of: referral }
+            forms: { duty: Forms returned, who: each involved agency, needed until: close, asks: { grades: { name: Grades, takes: text } }, rule: NS-G-01 }
+            invite: { duty: Moderators invited, task: Invite the moderators, who: manager, rule: NS-G-01 }
+            close: { decision: Findings, who: director, after: [moderate], rule: NS-G-01, options: { agreed: Agreed, refused: Not agreed }, if they disagree: not set }
+        drafting:
+          name: Drafting
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            ask: { duty: Evidence gathered, task: Gather the evidence, who: manager, rule: NS-G-01 }
+            draft: { duty: Draft written, who: director, asks: { report: { name: Report, takes: document } }, rule: NS-G-01 }
+            sign: { decision: Report, task: Sign off the report, who: panel, after: [draft], rule: NS-G-01, within: 6 months, of: referral, options: { agreed: Agreed, refused: Not agreed }, if they disagree: not set }
+        circulation:
+          name: Circulation
+          concept: rapid review
+          rule: NS-G-01
+          referral: { rule: NS-G-01 }
+          steps:
+            plan: { duty: Plan sent, makes: actions, tells: each involved agency, who: manager, rule: NS-G-01 }
+            news: { duty: News sent, tells: each involved agency, who: manager, rule: NS-G-01 }
         learning:
           name: Learning
           concept: rapid review
@@ -613,5 +650,92 @@ class CaseTasksTest {
     assertThat(new CaseSummariser(c.caseFile(), c.assessment()).summarise("case").tasks())
         .extracting(OwedTask::step)
         .contains("consider");
+  }
+
+  @Test
+  void work_on_returns_comes_last_until_one_arrives_or_it_is_late() {
+    c = referred("moderation");
+    c.does(c.agencies("force", "council"), c.done("send"));
+    assertThat(names("manager")).containsExactly("Invite the moderators", "Moderate the forms");
+
+    c.on("2026-03-09");
+    assertThat(names("manager")).startsWith("Moderate the forms");
+
+    c = referred("moderation");
+    c.does(c.agencies("force", "council"), c.done("send"));
+    c.by("member")
+        .does(
+            new ProgressEvent.StepDone(
+                "review-1",
+                "forms",
+                Optional.of("force"),
+                Optional.empty(),
+                Map.of("grades", new Value.Text("Good"))));
+    assertThat(names("manager")).startsWith("Moderate the forms");
+  }
+
+  @Test
+  void booking_the_meeting_about_a_draft_comes_last_until_it_is_written() {
+    c = referred("drafting");
+    assertThat(names("manager"))
+        .containsExactly("Gather the evidence", "Book the meeting to sign off the report");
+
+    c.on("2026-09-10");
+    assertThat(names("manager")).startsWith("Book the meeting to sign off the report");
+  }
+
+  @Test
+  void a_plan_also_goes_to_an_owner_whose_agency_sent_no_return() {
+    c = referred("circulation");
+    c.does(
+        new ActionAgreed(
+            "action-1",
+            "review-1",
+            Optional.empty(),
+            Optional.empty(),
+            "force",
+            Optional.empty(),
+            LocalDate.parse("2026-06-01"),
+            Map.of(
+                ActionAgreed.TEXT,
+                CaseDriver.text("Train staff."),
+                ActionAgreed.MEASURE,
+                CaseDriver.text("All are trained."))));
+    ReviewStatus review = c.assessment().reviews().get(0);
+    Function<String, Set<PersonId>> notified =
+        step ->
+            PeopleEngine.notifiedBy(
+                c.caseFile(),
+                c.assessment(),
+                review,
+                (Step.Obligation) review.type().step(step).orElseThrow());
+
+    assertThat(notified.apply("plan")).contains(new PersonId("member"));
+    assertThat(notified.apply("news")).doesNotContain(new PersonId("member"));
+  }
+
+  @Test
+  void a_child_in_the_family_is_owed_no_contact_until_they_are_included() {
+    c = referred("bereavement");
+    c.does(relative("relative-1", "1990-01-01"), relative("relative-2", "2023-01-01"));
+    Supplier<Stream<String>> owed =
+        () -> c.caseFile().contacts().people().stream().map(Contact::id);
+    assertThat(owed.get()).containsExactly("relative-1");
+
+    c.does(
+        new ContactEvent.ContactDetailsRecorded(
+            "relative-2", Map.of(ContactFields.TELEPHONE, new Value.Text("01632 960 412"))));
+
+    assertThat(owed.get()).containsExactly("relative-1", "relative-2");
+  }
+
+  private static FamilyEvent relative(String id, String born) {
+    return new FamilyEvent.RelativeAdded(
+        id,
+        Map.of(
+            "name",
+            new Value.Text("Sam " + id),
+            "born",
+            new Value.Moment(new OnDate(LocalDate.parse(born)))));
   }
 }

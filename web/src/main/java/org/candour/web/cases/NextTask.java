@@ -3,6 +3,7 @@ package org.candour.web.cases;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.CaseTaskList.Row;
 import org.candour.application.work.home.HomeService;
+import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.FlashMessage;
@@ -63,7 +65,9 @@ public class NextTask {
   private static Response redirectToFirst(CaseTaskList tasks, FlashMessage message) {
     CaseView view = tasks.view();
     return tasks.rows().stream()
-        .filter(row -> !isReminder(row) && !awaitsReturns(row, view))
+        .filter(
+            row ->
+                !isReminder(row) && row.task().map(task -> isReadyAndDue(task, view)).orElse(true))
         .findFirst()
         .filter(row -> !startsAtCase(row, view))
         .map(row -> PageResponses.redirectToTask(new TaskLinks(view).url(row), message))
@@ -76,8 +80,26 @@ public class NextTask {
         && row.task().filter(task -> task.kind() == Task.Kind.RETURN).isPresent();
   }
 
-  private static boolean awaitsReturns(Row row, CaseView view) {
-    return row.task().filter(task -> PackTask.awaitsReturns(task, view.assessment())).isPresent();
+  private static boolean isReadyAndDue(Task task, CaseView view) {
+    Instant now = view.assessment().about();
+    return task.isOverdue(now)
+        || (!task.canWaitForInputs(now)
+            && !PackTask.awaitsReturns(task, view.assessment())
+            && !isAside(task, view));
+  }
+
+  /** A duty with no date, outside the stages of a review, is done when its owner chooses. */
+  private static boolean isAside(Task task, CaseView view) {
+    return task.kind() == Task.Kind.DO
+        && task.dueBefore().isEmpty()
+        && view.assessment()
+            .review(task.review())
+            .map(review -> ReviewProgress.of(review, view.assessment().about()))
+            .filter(progress -> !progress.stages().isEmpty())
+            .filter(
+                progress ->
+                    progress.stages().stream().noneMatch(stage -> stage.contains(task.step())))
+            .isPresent();
   }
 
   /** A private reminder has no page on which to do it. */

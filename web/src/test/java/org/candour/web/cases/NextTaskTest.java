@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.ListedTask;
@@ -104,5 +105,37 @@ class NextTaskTest {
   void that_finishes_nothing_or_has_a_warning_the_user_stays() {
     assertThat(leaving(tasks, FlashMessage.RECORDED)).hasPath("/own-page");
     assertThat(leaving(withReturnsRequested(), FlashMessage.NOT_COUNTED)).hasPath("/own-page");
+  }
+
+  @Test
+  void an_undated_duty_outside_the_stages_is_not_opened() {
+    CaseView view = withReturnsRequested().orElseThrow().view();
+    Function<String, URI> onward =
+        step -> {
+          tasks = Optional.of(CaseTaskList.of(view));
+          Task task =
+              new Task(
+                  "review-1",
+                  step,
+                  Task.Kind.DO,
+                  TaskOwner.BUSINESS_UNIT,
+                  "Do it",
+                  new Task.Timing(LocalDate.EPOCH, Optional.empty(), Optional.empty()),
+                  Task.Rank.FIRST);
+          ListedTask listed =
+              new ListedTask(
+                  ListedTask.Kind.WORK,
+                  task.name(),
+                  "",
+                  "/task",
+                  ListedTask.Timing.arrived(CasePageFixture.NOW));
+          return leaving(
+              Optional.of(
+                  new CaseTaskList(view, List.of(new CaseTaskList.Row(listed, Optional.of(task))))),
+              FlashMessage.RECORDED);
+        };
+
+    assertThat(onward.apply("family-told")).hasPath(CASE);
+    assertThat(onward.apply("summaries-requested").getPath()).startsWith(CASE + "/reviews/");
   }
 }

@@ -93,7 +93,11 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
     return new CaseTaskList(
         view,
         Stream.concat(own, rest)
-            .sorted(Comparator.comparing(Row::listed, ListedTask.mostPressing(now)))
+            .sorted(
+                Comparator.comparing(
+                        (Row row) ->
+                            row.task().filter(task -> task.canWaitForInputs(now)).isPresent())
+                    .thenComparing(Row::listed, ListedTask.mostPressing(now)))
             .toList());
   }
 
