@@ -2235,6 +2235,11 @@ components:
         - $ref: "#/components/schemas/AnswerRecommendation"
         - $ref: "#/components/schemas/DeclineActionTime"
         - $ref: "#/components/schemas/SetMeasure"
+        - $ref: "#/components/schemas/ProposeRecommendation"
+        - $ref: "#/components/schemas/ProposeActions"
+        - $ref: "#/components/schemas/ChangeProposedAction"
+        - $ref: "#/components/schemas/RemoveProposal"
+        - $ref: "#/components/schemas/AdoptProposal"
         - $ref: "#/components/schemas/BookImpactCheck"
         - $ref: "#/components/schemas/RecordImpact"
         - $ref: "#/components/schemas/NameFamilyContact"
@@ -2287,6 +2292,11 @@ components:
           answer-recommendation: "#/components/schemas/AnswerRecommendation"
           decline-action-time: "#/components/schemas/DeclineActionTime"
           set-measure: "#/components/schemas/SetMeasure"
+          propose-recommendation: "#/components/schemas/ProposeRecommendation"
+          propose-actions: "#/components/schemas/ProposeActions"
+          change-proposed-action: "#/components/schemas/ChangeProposedAction"
+          remove-proposal: "#/components/schemas/RemoveProposal"
+          adopt-proposal: "#/components/schemas/AdoptProposal"
           book-impact-check: "#/components/schemas/BookImpactCheck"
           record-impact: "#/components/schemas/RecordImpact"
           name-family-contact: "#/components/schemas/NameFamilyContact"
@@ -2417,6 +2427,60 @@ components:
             recommends: { type: string, maxLength: 20000, description: "The text of a new recommendation." }
             how: { type: string, maxLength: 20000, description: "How practice should change. From 2026-12-26, required with `recommends` if the framework has `each says how`." }
             actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
+    ProposeRecommendation:
+      description: "From 2027-01-04. Proposes a recommendation, or changes one. The step that agrees it adopts it. Reviewer or business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, recommends]
+          properties:
+            do: { type: string, enum: [propose-recommendation] }
+            review: { type: string, maxLength: 200 }
+            changes: { type: string, maxLength: 200, description: "A proposal to reword, or an adopted recommendation to supersede." }
+            recommends: { type: string, maxLength: 20000 }
+            how: { type: string, maxLength: 20000, description: "How practice should change. Required if the framework has `each says how`." }
+    ProposeActions:
+      description: "From 2027-01-04. Like `agree-actions`, but no owner is told and nothing is counted until the plan is agreed. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review]
+          properties:
+            do: { type: string, enum: [propose-actions] }
+            review: { type: string, maxLength: 200 }
+            recommendation: { type: string, maxLength: 200, description: "An existing recommendation, or a proposed one." }
+            recommends: { type: string, maxLength: 20000, description: "The text of a recommendation to propose with them." }
+            how: { type: string, maxLength: 20000 }
+            actions: { type: array, items: { $ref: "#/components/schemas/NewAction" } }
+    ChangeProposedAction:
+      description: "From 2027-01-04. Replaces a proposed action. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - $ref: "#/components/schemas/NewAction"
+        - type: object
+          required: [do, proposal]
+          properties:
+            do: { type: string, enum: [change-proposed-action] }
+            proposal: { type: string, maxLength: 200 }
+            recommendation: { type: string, maxLength: 200, description: "The recommendation or proposal that it addresses." }
+    RemoveProposal:
+      description: "From 2027-01-04. Removes a proposal. The reviewer can remove only a recommendation."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, proposal]
+          properties:
+            do: { type: string, enum: [remove-proposal] }
+            proposal: { type: string, maxLength: 200 }
+    AdoptProposal:
+      description: "From 2027-01-04. Starts a proposed action at once, or adopts a recommendation that no step is left to adopt. Business unit only."
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, proposal]
+          properties:
+            do: { type: string, enum: [adopt-proposal] }
+            proposal: { type: string, maxLength: 200 }
     AnswerRecommendation:
       description: "Records the partnership's response to a recommendation. The latest applies. Business unit only."
       allOf:

@@ -585,7 +585,19 @@ components:
         evidence: { description: "In the same format as a case's facts." }
     CaseRecommendations:
       x-record: org.candour.api.reviews.actions.RecommendationsResponse
+          properties:
+        proposals: { description: "The recommendations and actions that are proposed and not yet agreed. Absent if there are none." }
+    PlanProposal:
+      x-record: org.candour.api.reviews.actions.RecommendationsResponse$ProposalResponse
+      properties:
+        text: { description: "In the same format as a case's facts." }
+        how: { description: "How practice should change, in the same format as a case's facts." }
+        supersedes: { description: The adopted recommendation that it will replace. }
+        recommendation: { description: "The recommendation or proposal that an action addresses." }
+        agency: { description: "Present only for an action, as `by` is." }
+        measure: { description: "In the same format as a case's facts." }
     CaseRecommendation:
+
       x-record: org.candour.api.reviews.actions.RecommendationsResponse$RecommendationResponse
       properties:
         text: { description: "In the same format as a case's facts." }

@@ -21,6 +21,7 @@ changes: >-
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   A rapid review that chooses a Collaborative Learning Exercise now opens one. We assume that the chair of the Review Group need not accept it again.
   The involved agencies can be asked to check the facts in a full review's draft report.
+  An audit's proposed actions start when its findings and action plan are agreed.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -3767,6 +3768,7 @@ reviews:
         task: Agree the findings and action plan
         done: Decision on the findings recorded
         who: assurance
+        makes: actions
         after: [audit-report]
         rule: MK-T-01
         options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }

@@ -17,6 +17,7 @@ changes: >-
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
+  An audit's proposed actions start when its findings and action plan are agreed.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -1434,6 +1435,7 @@ reviews:
         task: Agree the findings and action plan
         done: Decision on the findings recorded
         who: audit-and-monitoring
+        makes: actions
         after: [audit-report]
         rule: ST-T-01
         options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }

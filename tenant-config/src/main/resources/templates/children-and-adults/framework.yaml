@@ -1545,6 +1545,7 @@ reviews:
         task: Agree the findings and action plan
         done: Decision on the findings recorded
         who: safeguarding-partners
+        makes: actions
         after: [audit-report]
         rule: NA-C-31
         options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }

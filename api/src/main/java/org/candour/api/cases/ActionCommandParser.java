@@ -26,17 +26,17 @@ public final class ActionCommandParser {
 
   /** Parses the list {@code actions}. */
   public static List<Agreed> actions(JsonRequest json) {
-    return List.copyOf(
-        json.objects(
-            "actions",
-            jsonRequest ->
-                new Agreed(
-                    jsonRequest.narrative("what"),
-                    jsonRequest.text("agency"),
-                    jsonRequest.optionalPerson("person"),
-                    jsonRequest.day("by"),
-                    jsonRequest.optionalNarrative("measure"),
-                    jsonRequest.optionalText("type"))));
+    return List.copyOf(json.objects("actions", ActionCommandParser::action));
+  }
+
+  static Agreed action(JsonRequest json) {
+    return new Agreed(
+        json.narrative("what"),
+        json.text("agency"),
+        json.optionalPerson("person"),
+        json.day("by"),
+        json.optionalNarrative("measure"),
+        json.optionalText("type"));
   }
 
   static CaseCommand change(JsonRequest json, Framework framework) {

@@ -19,6 +19,7 @@ import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -47,6 +48,19 @@ public final class CaseCommandParser {
           Map.entry("remind-agencies", CaseCommandParser::remindAgencies),
           Map.entry("send-notice", CaseCommandParser::sendNotice),
           Map.entry("agree-actions", ActionCommandParser::agree),
+          Map.entry(
+              "propose-recommendation", (json, framework) -> ProposalCommandParser.recommend(json)),
+          Map.entry(
+              "propose-actions", (json, framework) -> ProposalCommandParser.proposeActions(json)),
+          Map.entry(
+              "change-proposed-action",
+              (json, framework) -> ProposalCommandParser.changeAction(json)),
+          Map.entry(
+              "remove-proposal",
+              (json, framework) -> new ProposalCommand.RemoveProposal(json.text("proposal"))),
+          Map.entry(
+              "adopt-proposal",
+              (json, framework) -> new ProposalCommand.AdoptProposal(json.text("proposal"))),
           Map.entry("change-action", ActionCommandParser::change),
           Map.entry("answer-action", ActionCommandParser::answer),
           Map.entry("remind-actions", ActionCommandParser::remind),

@@ -59,6 +59,12 @@ public final class PlanProposals {
     return pending.values().stream().map(known -> (ProposalEvent) known.event()).toList();
   }
 
+  /** Returns a review's recommendations, and then its actions. */
+  public List<ProposalEvent> ofReview(String review) {
+    return Stream.<ProposalEvent>concat(recommendations(review).stream(), actions(review).stream())
+        .toList();
+  }
+
   public List<RecommendationProposed> recommendations(String review) {
     return ofReview(review, RecommendationProposed.class);
   }
@@ -78,6 +84,20 @@ public final class PlanProposals {
     return Optional.ofNullable(pending.get(id)).map(known -> (ProposalEvent) known.event());
   }
 
+  /** Finds a proposal as it was last worded, even if it has been adopted or removed. */
+  public Optional<ProposalEvent> lastWording(String id) {
+    return journal
+        .active(ProposalEvent.class)
+        .filter(event -> event instanceof ActionProposed || event instanceof RecommendationProposed)
+        .filter(event -> event.proposal().equals(id))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Whether this is the id of a proposal, or of what one was adopted as. */
+  public boolean wasProposed(String id) {
+    return pending.containsKey(id) || adopted.containsValue(id);
+  }
+
   /** Returns the id that a proposal was adopted under. Any other id is returned as it is. */
   public String currentId(String id) {
     return adopted.getOrDefault(id, id);
@@ -92,8 +112,7 @@ public final class PlanProposals {
   /** Returns those that no step is left to adopt, which the business unit must deal with. */
   public List<ProposalEvent> stranded(ReviewStatus review) {
     AdoptingSteps steps = new AdoptingSteps(review);
-    return all().stream()
-        .filter(proposal -> proposal.review().equals(review.review()))
+    return ofReview(review.review()).stream()
         .filter(proposal -> steps.of(proposal).isEmpty())
         .toList();
   }
@@ -101,8 +120,7 @@ public final class PlanProposals {
   /** Returns those that a step will adopt. */
   public List<ProposalEvent> adoptedAt(ReviewStatus review, String step) {
     AdoptingSteps steps = new AdoptingSteps(review);
-    return all().stream()
-        .filter(proposal -> proposal.review().equals(review.review()))
+    return ofReview(review.review()).stream()
         .filter(
             proposal -> steps.of(proposal).filter(at -> at.step().id().equals(step)).isPresent())
         .toList();

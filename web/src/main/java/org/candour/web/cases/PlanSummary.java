@@ -2,8 +2,10 @@ package org.candour.web.cases;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ProposalText;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -11,8 +13,10 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.actions.ProposalAdoption;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
@@ -25,11 +29,46 @@ import org.candour.engine.learning.ReviewFinding;
  */
 public record PlanSummary(String heading, List<String> lines, List<String> missing, String url) {
 
-  /** Returns the summary, or none if the step neither agrees nor follows up a plan. */
+  /** Returns the summaries, or none if the step neither agrees nor follows up a plan. */
   public static List<PlanSummary> of(CaseView view, String review, Step step) {
-    ActionPlan plan = view.assessment().plan().ofReview(review);
+    PlanProposals proposals = PlanProposals.in(view.history());
     String url = CaseHeader.url(view) + "/actions";
+    return Stream.concat(
+            ofPlan(view, review, step, proposals, url).stream(),
+            view
+                .assessment()
+                .review(review)
+                .flatMap(
+                    status -> ofProposals(view, new ProposalAdoption(proposals, status), step, url))
+                .stream())
+        .toList();
+  }
+
+  private static Optional<PlanSummary> ofProposals(
+      CaseView view, ProposalAdoption adoption, Step step, String url) {
+    List<String> lines =
+        adoption.proposals().adoptedAt(adoption.review(), step.id()).stream()
+            .map(proposal -> ProposalText.of(proposal, adoption.proposals(), view))
+            .map(text -> text.name() + ": " + text.paragraph())
+            .toList();
+    List<String> obstacles =
+        adoption.obstacles(
+            step,
+            PlanRequirements.agreeingOption(step),
+            LondonTime.dayOf(view.assessment().about()));
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new PlanSummary("Agreeing this adopts these proposals", lines, obstacles, url));
+  }
+
+  private static List<PlanSummary> ofPlan(
+      CaseView view, String review, Step step, PlanProposals proposals, String url) {
+    ActionPlan agreed = view.assessment().plan();
+    ActionPlan plan =
+        (step.items().makesPlan() ? proposals.draft(agreed) : agreed).ofReview(review);
     if (step.items().makesPlan()) {
+
       return List.of(
           new PlanSummary(
               Plural.count(plan.recommendations().size(), "recommendation")

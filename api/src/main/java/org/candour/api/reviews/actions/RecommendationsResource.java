@@ -3,6 +3,8 @@ package org.candour.api.reviews.actions;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.candour.api.common.filter.AbstractResource;
+import org.candour.application.cases.CaseView;
+import org.candour.engine.assessment.PlanProposals;
 
 /** REST endpoint that lists a case's recommendations. Changes are commands on the case. */
 @Path("partnerships/{partnership}/cases/{reference}/recommendations")
@@ -10,6 +12,7 @@ public class RecommendationsResource extends AbstractResource {
 
   @GET
   public RecommendationsResponse read() {
-    return RecommendationsResponse.of(openCase().assessment().plan());
+    CaseView view = openCase();
+    return RecommendationsResponse.of(view.assessment().plan(), PlanProposals.in(view.history()));
   }
 }

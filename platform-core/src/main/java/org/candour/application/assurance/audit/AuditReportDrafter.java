@@ -26,6 +26,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditFields;
@@ -54,7 +55,7 @@ final class AuditReportDrafter {
     this.step = step;
     this.journal = Journal.of(entries);
     this.results = new AuditResults(view, journal);
-    this.plan = ActionPlan.of(journal.known());
+    this.plan = PlanProposals.in(journal).draft(ActionPlan.of(journal.known()));
     this.findings =
         new LearningJournal(entries)
             .findings().stream().filter(finding -> !finding.text().isEmpty()).toList();

@@ -58,6 +58,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
                 answered(step.id(), step.rule())
                     .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.LEFT_OUT) : part))
         .forEach(parts::add);
+    new ProposalsPart(snapshot).part().ifPresent(parts::add);
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();
     files.stream()

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.AdoptingSteps;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
@@ -51,7 +53,28 @@ public record ProposalsView(CaseView view, ReviewStatus review, PlanProposals pr
         && (proposal instanceof ProposalEvent.ActionProposed || recommendationStep().isEmpty());
   }
 
-  private boolean canEditRecommendations() {
+  /** Whether the reader may propose new words for an adopted recommendation. */
+  public boolean canSupersede(ActionPlan.Recommendation adopted) {
+    return canRecommend()
+        && !adopted.isSuperseded()
+        && recommendations().stream()
+            .noneMatch(made -> made.supersedes().equals(Optional.of(adopted.recommendation())));
+  }
+
+  /**
+   * Whether a new action should probably wait for the plan: it is being drafted now, or the action
+   * answers a recommendation that was proposed. Any other action may be urgent.
+   */
+  public boolean suggestsWaiting(Optional<String> recommendation) {
+    return recommendation.filter(proposals::wasProposed).isPresent()
+        || review.steps().stream()
+            .anyMatch(
+                status ->
+                    status.state() == StepStatus.State.OPEN
+                        && status.step().items().fills(StepItems.Makes.ACTIONS));
+  }
+
+  public boolean canEditRecommendations() {
     return ActionView.canAddTo(view) || (isReviewer() && !view.caller().closed());
   }
 

@@ -82,7 +82,7 @@ public class ActionPlanController extends AbstractPageController {
         .reloading(() -> addFlow(openToManage(), data))
         .submit(
             data,
-            onCase(() -> AddActionsForm.command(data)),
+            onCase(() -> AddActionsForm.started(AddActionsForm.command(data), data)),
             ActionPlanPage.url(view),
             FlashMessage.RECORDED);
   }

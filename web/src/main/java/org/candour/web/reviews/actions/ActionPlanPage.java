@@ -11,6 +11,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ListedAction;
+import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.application.reviews.actions.WholePlan;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
@@ -40,7 +41,8 @@ public record ActionPlanPage(
     List<Duty> notifications,
     String add,
     List<ReportSummary> reports,
-    CaseLearningPanel learning) {
+    CaseLearningPanel learning,
+    List<ProposalsPanel> proposals) {
 
   /**
    * A recommendation with its actions.
@@ -49,6 +51,7 @@ public record ActionPlanPage(
    * @param add the URL for adding an action to it; empty if the user may not add any
    * @param status the response to the recommendation, if the part has one
    * @param respond the URL for recording that response; empty if the user may not
+   * @param change the URL for proposing new words; empty if the user may not
    */
   public record Part(
       String title,
@@ -58,6 +61,7 @@ public record ActionPlanPage(
       List<Badge> status,
       String reason,
       String respond,
+      String change,
       List<EarlierPanel.OfRecommendation> learning) {}
 
   static ActionPlanPage of(
@@ -84,6 +88,7 @@ public record ActionPlanPage(
                 List.of(new Badge(Badge.Look.REST, "Imported as history")),
                 "",
                 "",
+                "",
                 List.of()));
         continue;
       }
@@ -99,11 +104,12 @@ public record ActionPlanPage(
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
               add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
+              changeUrl(view, recommendation),
               Stream.ofNullable(earlier.get(id)).toList()));
     }
     List<ActionLine> others = lines(whole.otherActions(), today);
     if (!others.isEmpty()) {
-      parts.add(new Part("", "", others, "", List.of(), "", "", List.of()));
+      parts.add(new Part("", "", others, "", List.of(), "", "", "", List.of()));
     }
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"),
@@ -113,11 +119,20 @@ public record ActionPlanPage(
         view.assessment().reviews().stream()
             .flatMap(review -> ReportSummary.of(view, review).stream())
             .toList(),
-        learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE));
+        learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE),
+        ProposalsPanel.of(view, today));
   }
 
   static String url(CaseView view) {
     return CaseHeader.url(view) + "/actions";
+  }
+
+  private static String changeUrl(CaseView view, ActionPlan.Recommendation recommendation) {
+    return view.assessment()
+        .review(recommendation.review())
+        .filter(review -> ProposalsView.of(view, review).canSupersede(recommendation))
+        .map(review -> new ProposalUrls(view).supersede(recommendation))
+        .orElse("");
   }
 
   private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {

@@ -10,6 +10,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionCommand.AgreeActions.Agreed;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
@@ -40,7 +42,7 @@ final class AddActionsForm {
           .toList();
 
   /** The controls of one action. */
-  private record Slot(int number) {
+  record Slot(int number) {
     Control<String> description() {
       return Control.narrative("what-" + number, "The reason")
           .required("Enter what needs to be done");
@@ -60,6 +62,10 @@ final class AddActionsForm {
 
     Control<LocalDate> due() {
       return Control.date("by-" + number, "The due date");
+    }
+
+    List<Control<?>> controls() {
+      return List.of(description(), measure(), owner(), due().required("Enter the due date"));
     }
 
     boolean hasText(FormData data) {
@@ -94,11 +100,7 @@ final class AddActionsForm {
             .controls(RECOMMENDS, HOW)
             .check(AddActionsForm::missingRecommendation);
     for (Slot slot : filledSlots(data)) {
-      flow.controls(
-          slot.description(),
-          slot.measure(),
-          slot.owner(),
-          slot.due().required("Enter the due date"));
+      flow.controls(slot.controls());
     }
     return flow.eachRefusal(reason -> atControl(reason, data));
   }
@@ -111,6 +113,18 @@ final class AddActionsForm {
         RECOMMENDS.find(data),
         filledSlots(data).stream().map(slot -> slot.action(data)).toList(),
         HOW.find(data));
+  }
+
+  /** Returns the command as it is, or one that proposes the same if the user chose to wait. */
+  static CaseCommand started(ActionCommand.AgreeActions typed, FormData data) {
+    return StartChoice.waits(data)
+        ? new ProposalCommand.ProposeActions(
+            typed.review(),
+            typed.recommendation(),
+            typed.recommends(),
+            typed.actions(),
+            typed.how())
+        : typed;
   }
 
   /** Returns the form with this owner given to the first action that has none. */
@@ -140,7 +154,7 @@ final class AddActionsForm {
     return new FormPage(
         "actions/add.vm",
         CaseHeader.subpage(view, "Add recommendations and actions").withBanner(banner),
-        AddActionsPage.of(view, agencies, entries, links));
+        AddActionsPage.of(view, agencies, entries, data, links));
   }
 
   private static List<FieldError> missingRecommendation(FormData data) {
@@ -174,6 +188,7 @@ final class AddActionsForm {
           case ActionPlanEvent.ActionAgreed.TYPE -> first.type().name();
           case ActionPlanEvent.Recommended.HOW -> HOW.name();
           case "review" -> FROM.name();
+          case "proposal" -> StartChoice.NAME;
           case "recommendation", "why", "happened" -> field;
           default -> first.description().name();
         };

@@ -2,16 +2,20 @@ package org.candour.web.reviews.actions;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.engine.actions.ActionValidator;
-import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FormData;
 import org.candour.web.people.InvitationLinkPage;
 import org.candour.web.people.organisations.OrganisationFields;
 
@@ -21,6 +25,7 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param reviews the case's reviews, newest first
  * @param recommendations the existing recommendations
  * @param actions the action slots
+ * @param start the question of when they start; empty if they can only start now
  */
 public record AddActionsPage(
     String caseTitle,
@@ -33,7 +38,8 @@ public record AddActionsPage(
     List<ActionOwner.Group> owners,
     List<Option> types,
     List<Entry> actions,
-    NewOwner newOwner) {
+    NewOwner newOwner,
+    List<StartChoice> start) {
   private static final int EXCERPT_LENGTH = 90;
 
   /**
@@ -55,14 +61,15 @@ public record AddActionsPage(
   }
 
   static AddActionsPage of(
-      CaseView view, List<AgencyRepresentatives> agencies, List<Entry> actions) {
-    return of(view, agencies, actions, List.of());
+      CaseView view, List<AgencyRepresentatives> agencies, List<Entry> actions, FormData data) {
+    return of(view, agencies, actions, data, List.of());
   }
 
   static AddActionsPage of(
       CaseView view,
       List<AgencyRepresentatives> agencies,
       List<Entry> actions,
+      FormData data,
       List<InvitationLinkPage> links) {
     String back = ActionPlanPage.url(view);
     List<ReviewStatus> reviews = view.assessment().reviews();
@@ -71,7 +78,7 @@ public record AddActionsPage(
         back + "/add",
         back,
         newestFirst(reviews),
-        view.assessment().plan().recommendations().stream().map(AddActionsPage::option).toList(),
+        recommendationsOf(view),
         reviews.stream().anyMatch(review -> PlanRules.mustSayHow(review.type())),
         reviews.stream().anyMatch(review -> ActionValidator.needsMeasures(review.type())),
         ActionOwner.groups(agencies),
@@ -80,7 +87,29 @@ public record AddActionsPage(
         new NewOwner(
             agencies.stream().map(agency -> new Option(agency.agency(), agency.name())).toList(),
             OrganisationFields.agencyOptions(view.caller().framework()),
-            links));
+            links),
+        StartChoice.of(view, data));
+  }
+
+  private static List<Option> recommendationsOf(CaseView view) {
+    PlanProposals proposals = PlanProposals.in(view.history());
+    return Stream.concat(
+            view.assessment().plan().recommendations().stream()
+                .map(
+                    made ->
+                        option(
+                            made.recommendation(),
+                            ActionView.number(made.recommendation()),
+                            made.text())),
+            proposals.all().stream()
+                .filter(ProposalEvent.RecommendationProposed.class::isInstance)
+                .map(
+                    made ->
+                        option(
+                            made.proposal(),
+                            ActionView.number(proposals.draftId(made)) + " (proposed)",
+                            PlanProposals.textOf(made))))
+        .toList();
   }
 
   /**
@@ -97,14 +126,13 @@ public record AddActionsPage(
         .toList();
   }
 
-  private static Option option(ActionPlan.Recommendation recommendation) {
-    String id = recommendation.recommendation();
-    String text = recommendation.text().displayText();
+  private static Option option(String id, String number, Value wording) {
+    String text = wording.displayText();
     String excerpt =
         text.codePointCount(0, text.length()) > EXCERPT_LENGTH
             ? text.substring(0, text.offsetByCodePoints(0, EXCERPT_LENGTH)) + "…"
             : text;
-    return new Option(id, ActionView.number(id) + ". " + excerpt);
+    return new Option(id, number + ". " + excerpt);
   }
 
   private static List<Option> newestFirst(List<ReviewStatus> reviews) {

@@ -7,10 +7,12 @@ import java.util.stream.IntStream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -43,7 +45,8 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
                 slot ->
                     new AddActionsPage.Entry(
                         slot, slot == 1 || isEntered("[a-z]+-" + slot + "(-.*)?")))
-            .toList());
+            .toList(),
+        data);
   }
 
   private boolean isEntered(String names) {
@@ -58,7 +61,8 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
 
   /** The fields can be left blank, unless the outcome needs a plan and the review has none. */
   public List<FieldError> errors(boolean completesStep) {
-    ActionPlan plan = view.assessment().plan().ofReview(review);
+    ActionPlan plan =
+        PlanProposals.in(view.history()).draft(view.assessment().plan()).ofReview(review);
     boolean needed =
         completesStep
             && plan.isEmpty()
@@ -67,19 +71,21 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
   }
 
   /** Returns the command that adds what was entered, as coming from this step. */
-  public Optional<ActionCommand.AgreeActions> command() {
+  public Optional<CaseCommand> command() {
     if (!isEntered()) {
       return Optional.empty();
     }
     ActionCommand.AgreeActions typed = AddActionsForm.command(data);
     return Optional.of(
-        new ActionCommand.AgreeActions(
-            review,
-            Optional.of(step.id()),
-            typed.recommendation(),
-            typed.recommends(),
-            typed.actions(),
-            typed.how()));
+        AddActionsForm.started(
+            new ActionCommand.AgreeActions(
+                review,
+                Optional.of(step.id()),
+                typed.recommendation(),
+                typed.recommends(),
+                typed.actions(),
+                typed.how()),
+            data));
   }
 
   public FieldError atControl(Reason reason) {
