@@ -398,6 +398,7 @@ paths:
         Business unit only. Statuses and fill colours are matched for each sheet separately. Without `save`, nothing
         changes. Repeating a request adds nothing, and a changed row corrects what it imported before.
         With the option `track-actions`, open actions become ordinary actions.
+        With `propose-actions` as well, those that have not started wait for their case's plan to be agreed.
       requestBody:
         required: true
         content:

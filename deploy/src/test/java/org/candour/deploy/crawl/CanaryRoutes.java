@@ -183,7 +183,10 @@ record CanaryRoutes(CanaryCase subject) {
               ? subject.ids("business paper")
               : subject.ids(path.contains("{meeting}") ? "meeting file" : "case file");
       case "action" -> subject.ids("action").stream().map(number -> "action-" + number).toList();
-      case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
+      case "number" ->
+          path.contains("/actions/") && !path.contains("/proposals/")
+              ? subject.ids("action")
+              : List.of("1");
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
       case "subject" -> subject.ids("audit subject");

@@ -458,6 +458,7 @@ record CanaryScenarios(DemoUsers users) {
         asked.at("/requests/0/asked/place").asText());
     new CanarySteps(subject)
         .circulate(Role.AUTHOR, "draft-report", "review-report", "safeguarding-partners");
+    new CanarySteps(subject).propose("hospitals");
     subject.onCase(UNIT, "{'do': 'name-family-contact', 'person': '@FAMILY_CONTACT'}");
     subject.onCase(
         Role.FAMILY_CONTACT,

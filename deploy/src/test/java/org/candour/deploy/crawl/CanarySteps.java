@@ -421,6 +421,19 @@ record CanarySteps(CanaryCase subject) {
     checkImpact();
   }
 
+  /** The reviewer's recommendation, and an action whose owner must not hear of it yet. */
+  void propose(String agency) {
+    subject.onCase(
+        Role.AUTHOR,
+        "{'do': 'propose-recommendation', 'review': 'review-1', 'recommends': '$PROPOSED_RECOMMENDATION'}");
+    subject.onCase(
+        UNIT,
+        "{'do': 'propose-actions', 'review': 'review-1', 'recommendation': 'proposal-1', 'actions':"
+            + " [{'what': '$PROPOSED_ACTION', 'measure': 'Ten files.', 'agency': '%s', 'by': '%s'}]}",
+        agency,
+        day(30));
+  }
+
   private void checkImpact() {
     subject.onCase(
         UNIT,

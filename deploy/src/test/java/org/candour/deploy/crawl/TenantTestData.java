@@ -528,6 +528,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '%1$s', 'actions': [{'what':"
             + " '%1$s', 'agency': '%2$s', 'by': '%3$s'}], 'basis': 'report', 'happened': '%3$s'}";
     unit.post(aCase + "/entries", entry.formatted(mark, agency, TestClock.today().minusDays(1)));
+    unit.post(
+        aCase + "/entries",
+        "{'do': 'propose-recommendation', 'review': 'review-1', 'recommends': '%1$s', 'how': '%1$s'}"
+            .formatted(mark));
   }
 
   /** Names an agency's outstanding return, which only its own staff can see. */

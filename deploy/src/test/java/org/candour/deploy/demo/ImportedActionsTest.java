@@ -25,6 +25,7 @@ import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.HistoryCommand.TrackImportedActions;
 import org.candour.application.common.command.HistoryCommand.TrackImportedActions.Selected;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportChoices;
@@ -169,6 +170,23 @@ class ImportedActionsTest {
     done(casework.history().track(UNIT, whole, NOW));
     assertThat(casework.history().track(UNIT, whole, NOW)).isInstanceOf(Outcome.Refused.class);
     assertThat(actions("Revise the rota.")).hasSize(1);
+  }
+
+  @Test
+  void can_wait_for_its_plan_to_be_agreed_unless_it_has_started() throws Exception {
+    String reference = refer("Ottoline Marchbank").reference();
+    ImportChoices waiting =
+        new ImportChoices(Map.of(), Map.of(), Set.of("track-actions", "propose-actions"));
+    String rows =
+        "%1$s,,Label the keys.,mkcc,1/3/2027,Not started\n%1$s,,Count the keys.,mkcc,1/3/2027,In progress"
+            .formatted(reference);
+    done(plan(rows, waiting, ""));
+
+    assertThat(actions("Label the keys.")).isEmpty();
+    assertThat(actions("Count the keys.")).hasSize(1);
+    assertThat(done(plan(rows, waiting, "")).saved()).isFalse();
+    demo.onCase(UNIT, reference, new ProposalCommand.AdoptProposal("proposal-1"));
+    assertThat(actions("Label the keys.")).hasSize(1);
   }
 
   @Test

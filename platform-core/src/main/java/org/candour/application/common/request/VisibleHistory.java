@@ -13,6 +13,8 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProposalEvent;
+import org.candour.engine.assessment.PlanProposals;
 
 /**
  * Imported history, without what belongs to a case in which the caller has a conflict of interest.
@@ -51,6 +53,8 @@ public record VisibleHistory(RequestContext request) {
         texts.put(
             agreed.action(),
             agreed.answers().getOrDefault(ActionAgreed.TEXT, new Value.NotKnown()));
+      } else if (entry.event() instanceof ProposalEvent.ActionProposed proposed) {
+        texts.putIfAbsent(proposed.proposal(), PlanProposals.textOf(proposed));
       } else if (entry.event() instanceof Recommended made) {
         texts.put(
             made.recommendation(),

@@ -31,6 +31,7 @@ import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -38,16 +39,21 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.AdoptingSteps;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.Strictness;
 
 /**
  * Makes imported actions ordinary actions: in their review's case if it has one, and otherwise in
  * an action log of their own. Their notes stay in the history, which owners cannot read.
+ *
+ * @param proposes whether an action that has not started waits for its case's plan to be agreed
  */
-record ActionTracker(CommandContext context) {
+record ActionTracker(CommandContext context, boolean proposes) {
   static final String TOO_MANY =
       "Up to " + HistoryService.MAX_TRACKED + " actions can be given to their owners at once.";
 
@@ -89,7 +95,7 @@ record ActionTracker(CommandContext context) {
     RequestContext.OpenedCase home =
         context.openCase(
             review.continuedIn().map(LiveCase::reference).orElseGet(() -> actionLog(review)));
-    Entries entries = new Entries(home, owners, context.request());
+    Entries entries = new Entries(home, owners, context.request(), proposes);
     if (review.continuedIn().isPresent()) {
       review.items(PastItem.Kind.RECOMMENDATION).forEach(entries::recommend);
     }
@@ -154,12 +160,23 @@ record ActionTracker(CommandContext context) {
 
     private final Set<PersonId> conflicted;
     private final String review;
+    private final boolean proposes;
+
     private final LocalDate today;
     private final Themes themes;
     private final List<JournalEvent> events = new ArrayList<>();
     private final Map<String, String> ids = new HashMap<>();
 
-    Entries(RequestContext.OpenedCase home, NamedOwners owners, RequestContext request) {
+    Entries(
+        RequestContext.OpenedCase home,
+        NamedOwners owners,
+        RequestContext request,
+        boolean proposes) {
+      this.proposes =
+          proposes
+              && JournalWriter.newest(home.assessment())
+                  .flatMap(newest -> new AdoptingSteps(newest).forActions())
+                  .isPresent();
       this.today = request.today();
       this.themes = request.data().history().themes(today);
       this.home = home;
@@ -218,8 +235,7 @@ record ActionTracker(CommandContext context) {
                   RollbackException.refusal(
                       Reason.input(
                           "due", "Enter a due date for " + ImportRow.quote(item.text()) + ".")));
-      String id = "action-" + nextNumber(ActionAgreed.class);
-      ids.put(item.id(), id);
+
       Optional<PersonId> person =
           NamedOwners.nameIn(item.notes())
               .flatMap(name -> owners.find(name, agency))
@@ -230,6 +246,19 @@ record ActionTracker(CommandContext context) {
       if (agency.isEmpty() && mayBeShared) {
         answers.put(ActionAgreed.OWNERS, new Value.Text(item.sharedBy()));
       }
+      if (proposes && progress.status() == ActionSummary.Status.NOT_STARTED) {
+        long earlier = events.stream().filter(ProposalEvent.class::isInstance).count();
+        String proposal =
+            ProposalEvent.ID_PREFIX
+                + (PlanProposals.in(home.journal().entries()).nextNumber() + earlier);
+        ids.put(item.id(), proposal);
+        events.add(
+            new ProposalEvent.ActionProposed(
+                proposal, review, recommendation, agency, person, due, answers));
+        return;
+      }
+      String id = "action-" + nextNumber(ActionAgreed.class);
+      ids.put(item.id(), id);
       boolean postponed = progress.isOverdue(today) && !due.isBefore(today);
       events.add(
           new ActionAgreed(

@@ -105,7 +105,10 @@ final class HistoryImport implements TableImport {
             new HistoryCommand.ImportHistory(preview.taken().size()),
             CommandOptions.now().confirmingMatches(matchReason.orElse("")),
             context -> {
-              save(context, preview.parsedRows());
+              save(
+                  context,
+                  preview.parsedRows(),
+                  preview.selectedOptions().contains(HistoryTarget.PROPOSE));
               return new ImportResult(preview, true, List.of());
             },
             () -> Optional.of(ImportResult.unsaved(preview)));
@@ -115,7 +118,7 @@ final class HistoryImport implements TableImport {
     return outcome;
   }
 
-  private void save(CommandContext context, List<HistoryChange> changes) {
+  private void save(CommandContext context, List<HistoryChange> changes, boolean proposes) {
     List<PastReview> reviews = HistoryChange.reviews(changes);
     PartnershipData.StoredJournal journal = PartnershipJournal.of(context.request()).journal();
     HistoryService.append(
@@ -131,7 +134,7 @@ final class HistoryImport implements TableImport {
               .withRemedy("Check the preview, then save again."));
     }
     List<PastReview> tracked =
-        new ActionTracker(context)
+        new ActionTracker(context, proposes)
             .track(
                 reviews,
                 changes.stream()

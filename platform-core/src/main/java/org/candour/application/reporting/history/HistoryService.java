@@ -148,9 +148,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
     return result.preview().parsedRows().stream().map(HistoryChange.class::cast).toList();
   }
 
-  /** Returns whether a saved import gave any action to its owner. */
+  /** Returns whether a saved import gave any action to its owner, and held none back. */
   public static boolean trackedActions(ImportResult result) {
-    return changes(result).stream().anyMatch(change -> !change.toTrack().isEmpty());
+    return !result.preview().selectedOptions().contains(HistoryTarget.PROPOSE)
+        && changes(result).stream().anyMatch(change -> !change.toTrack().isEmpty());
   }
 
   /** Makes open imported actions ordinary actions, and returns how many. */
@@ -185,7 +186,9 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         journal,
         new HistoryEvent.HistoryImported(reviews.stream().map(PastReview::id).toList(), 0));
     repository(context.request())
-        .save(context.partnership(), new ActionTracker(context).track(reviews, command.actions()));
+        .save(
+            context.partnership(),
+            new ActionTracker(context, false).track(reviews, command.actions()));
     return ids.size();
   }
 

@@ -39,6 +39,7 @@ record HistoryTarget(
   static final String BY_COLOUR = "status-by-colour";
   static final String SPLIT_LINES = "action-per-line";
   static final String TRACK = "track-actions";
+  static final String PROPOSE = "propose-actions";
   static final String KEEP = "keep-earlier";
   static final String REPLACE = "replace-reviews";
   private static final int MAX_ROWS = 5_000;
@@ -96,6 +97,9 @@ record HistoryTarget(
               new ImportOption(
                   TRACK,
                   "Give open actions to their owners, with tasks and reminders. Owners will read each action, so check that it names no one"),
+              new ImportOption(
+                  PROPOSE,
+                  "If a case’s plan has yet to be agreed, only propose its actions that have not started. They start when it is agreed"),
               monthFirst,
               new ImportOption(
                   BY_COLOUR, "Take the status from the fill colour, even where a cell has text"),

@@ -10,6 +10,7 @@ import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ActionSummary;
@@ -174,11 +175,10 @@ public record PastReviewPage(
             .map(
                 tracked ->
                     base(caller)
-                        + Urls.of(
-                            "cases",
-                            tracked.in().reference(),
-                            "actions",
-                            tracked.action().replace("action-", "")))
+                        + Urls.of("cases", tracked.in().reference(), "actions")
+                        + (tracked.action().startsWith(ProposalEvent.ID_PREFIX)
+                            ? ""
+                            : Urls.of(tracked.action().replace("action-", ""))))
             .orElse(""));
   }
 

@@ -3,6 +3,7 @@ package org.candour.web.reviews.actions;
 import java.util.List;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.reviews.actions.ProposalsView;

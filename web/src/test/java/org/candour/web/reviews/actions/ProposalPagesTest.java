@@ -1,0 +1,110 @@
+package org.candour.web.reviews.actions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ProposalsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.ProposalEvent;
+import org.candour.engine.actions.ActionValidator;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.PlanSummary;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormFrame;
+import org.junit.jupiter.api.Test;
+
+class ProposalPagesTest {
+  private static final LocalDate DUE = LocalDate.of(2026, 3, 30);
+  private static final FormFrame FRAME = new FormFrame("Case", "Change", "/change", "/back");
+  private static final ProposalButtons BUTTONS = new ProposalButtons(true, "Save and start now");
+
+  private final ProposalsView proposed = proposed();
+
+  private static ProposalsView proposed() {
+    CasePageFixture scenes =
+        CasePageFixture.first(fixture -> ActionValidator.needsMeasures(fixture.type));
+    scenes.with(
+        new ProposalEvent.RecommendationProposed(
+            "proposal-1",
+            "review-1",
+            Optional.empty(),
+            Map.of(Recommended.TEXT, new Value.Text("Tell <each other>."))),
+        new ProposalEvent.ActionProposed(
+            "proposal-2",
+            "review-1",
+            Optional.of("proposal-1"),
+            scenes.framework.agencies().keySet().iterator().next(),
+            Optional.empty(),
+            DUE,
+            Map.of(ActionAgreed.TEXT, new Value.Text("Ring them."))));
+    CaseView view = scenes.view();
+    return ProposalsView.of(view, view.assessment().reviews().get(0));
+  }
+
+  private static String shown(FormFlow flow) {
+    return TestPageRenderer.html(flow.show());
+  }
+
+  @Test
+  void the_tab_lists_proposals_with_a_way_to_change_them() {
+    String html =
+        TestPageRenderer.rendered(
+            "actions/plan.vm",
+            ActionPlanPage.of(
+                proposed.view(), List.of(), Optional.empty(), Optional.empty(), DUE.plusDays(1)));
+
+    assertThat(html)
+        .contains("Tell &lt;each other&gt;.", "It addresses proposed recommendation 1.")
+        .contains("Needs a new date", "/actions/proposals/2\"", "add?recommendation=proposal-1")
+        .doesNotContain("The action plan is empty");
+  }
+
+  @Test
+  void the_step_shows_what_it_adopts() {
+    assertThat(
+            PlanSummary.of(proposed.view(), "review-1", proposed.actionStep().orElseThrow().step()))
+        .flatExtracting(PlanSummary::lines)
+        .anyMatch(line -> line.startsWith("Proposed action 1: Ring them."));
+  }
+
+  @Test
+  void suggests_waiting_for_an_action_on_a_proposed_recommendation_but_not_an_urgent_one() {
+    FormData answering = FormData.empty().with("recommendation", "proposal-1");
+
+    assertThat(StartChoice.of(proposed.view(), FormData.empty()).get(0).selected())
+        .isEqualTo("now");
+    assertThat(StartChoice.of(proposed.view(), answering).get(0).selected()).isEqualTo("agreed");
+    assertThat(shown(AddActionsForm.flow(proposed.view(), List::of, answering)))
+        .contains("Start now, or when the plan is agreed?", "1 (proposed). Tell");
+  }
+
+  @Test
+  void does_not_ask_when_no_step_agrees_a_plan() {
+    CaseView view =
+        CasePageFixture.first(fixture -> !ActionValidator.needsMeasures(fixture.type)).view();
+
+    assertThat(StartChoice.of(view, FormData.empty())).isEmpty();
+  }
+
+  @Test
+  void the_forms_open_with_what_was_proposed_and_removing_needs_no_answers() {
+    FormFlow action =
+        new ProposedActionForm(proposed, FRAME, proposed.actions().get(0)).flow(List::of, BUTTONS);
+    FormFlow recommendation =
+        new RecommendationForm(proposed, FRAME, Optional.of("proposal-1"))
+            .flow(Optional.of(new Value.Text("Tell them.")), Optional.empty(), BUTTONS);
+
+    assertThat(shown(action)).contains("Ring them.", "Save and start now", "Remove this proposal");
+    assertThat(shown(recommendation)).contains("Tell them.", "It stays a proposal");
+    assertThat(action.errors(FormData.empty())).isNotEmpty();
+    assertThat(action.errors(FormData.empty().with("do", "remove"))).isEmpty();
+  }
+}
