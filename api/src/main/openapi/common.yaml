@@ -728,7 +728,6 @@ components:
             - action-proposed
             - proposal-removed
             - proposal-adopted
-
             - delay-started
             - delay-reviewed
             - delay-ended

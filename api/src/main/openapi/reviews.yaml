@@ -585,7 +585,7 @@ components:
         evidence: { description: "In the same format as a case's facts." }
     CaseRecommendations:
       x-record: org.candour.api.reviews.actions.RecommendationsResponse
-          properties:
+      properties:
         proposals: { description: "The recommendations and actions that are proposed and not yet agreed. Absent if there are none." }
     PlanProposal:
       x-record: org.candour.api.reviews.actions.RecommendationsResponse$ProposalResponse
@@ -597,7 +597,6 @@ components:
         agency: { description: "Present only for an action, as `by` is." }
         measure: { description: "In the same format as a case's facts." }
     CaseRecommendation:
-
       x-record: org.candour.api.reviews.actions.RecommendationsResponse$RecommendationResponse
       properties:
         text: { description: "In the same format as a case's facts." }

@@ -41,8 +41,7 @@ class RetentionCoverageTest {
       ReportRedirected ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       DraftSentToAgency FactCheckDeclined FactCheckProposed
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
-            AuditConcernUpdated ActionProposed RecommendationProposed
-
+      AuditConcernUpdated ActionProposed RecommendationProposed
       FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn

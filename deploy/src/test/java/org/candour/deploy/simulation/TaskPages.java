@@ -8,10 +8,13 @@ import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ProtectionCommand;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.tasks.PlanTasks;
 import org.candour.engine.tasks.ProtectionTask;
@@ -58,12 +61,21 @@ final class TaskPages {
   private static String recheck(Visit visit) {
     return switch (visit.task().step()) {
       case ProtectionTask.STEP -> keepProtections(visit);
+      case PlanTasks.PROPOSALS -> removeProposals(visit);
       case PlanTasks.RECOMMENDATIONS -> answerRecommendations(visit);
       default ->
           PlanTasks.actionOf(visit.task())
               .map(action -> declineMoreTime(visit, action))
               .orElseGet(() -> new StepWork(visit).reconsider());
     };
+  }
+
+  private static String removeProposals(Visit visit) {
+    for (ProposalEvent proposal :
+        PlanProposals.in(visit.view().history()).stranded(visit.review())) {
+      visit.execute(new ProposalCommand.RemoveProposal(proposal.proposal()));
+    }
+    return "proposals removed";
   }
 
   private static String declineMoreTime(Visit visit, String action) {

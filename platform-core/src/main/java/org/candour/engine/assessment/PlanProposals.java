@@ -1,5 +1,6 @@
 package org.candour.engine.assessment;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -101,6 +102,11 @@ public final class PlanProposals {
   /** Returns the id that a proposal was adopted under. Any other id is returned as it is. */
   public String currentId(String id) {
     return adopted.getOrDefault(id, id);
+  }
+
+  /** Returns the day on which one of them was last changed. */
+  public LocalDate dayOf(ProposalEvent proposal) {
+    return Optional.ofNullable(pending.get(proposal.proposal())).orElseThrow().happened().day();
   }
 
   /** Whether a proposal was last changed before this entry. */

@@ -49,7 +49,7 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
                 Reason.of(step.rule().at(Enforcement.REFUSE), message)
                     .withRemedy(
                         "The business unit can do this on the case’s Actions and learning tab."))
-        .forEach(reason -> result.addNewRequirement(reason, ProposalAdoption.GAP));
+        .forEach(reason -> result.addNewestRequirement(reason, ProposalAdoption.GAP));
   }
 
   /** A step can be closed without a record for each person only with a reason. */

@@ -65,6 +65,8 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
       DelayTask.of(review).ifPresent(task -> byCode.put(task.code(), task));
       stepTasks.packs().forEach(task -> byCode.put(task.code(), task));
     }
+    PlanTasks.strandedProposals(caseFile, assessment)
+        .forEach(task -> byCode.put(task.code(), task));
     PlanTasks.timeRequests(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
     ProtectionTask.of(caseFile, assessment).ifPresent(task -> byCode.put(task.code(), task));
     List<Task> ranked = new ArrayList<>();

@@ -3,10 +3,12 @@ package org.candour.engine.tasks;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 
 /**
@@ -17,6 +19,9 @@ public final class PlanTasks {
   /** The step of the task to answer a review's recommendations. No real step has this id. */
   public static final String RECOMMENDATIONS = "answer recommendations";
 
+  /** The step of the task to deal with proposals that no step is left to adopt. */
+  public static final String PROPOSALS = "stranded proposals";
+
   private static final String MORE_TIME = "more time for ";
 
   private PlanTasks() {}
@@ -26,6 +31,32 @@ public final class PlanTasks {
     return Optional.of(task.step())
         .filter(step -> step.startsWith(MORE_TIME))
         .map(step -> step.substring(MORE_TIME.length()));
+  }
+
+  static List<Task> strandedProposals(CaseFile caseFile, Assessment assessment) {
+    PlanProposals proposals = PlanProposals.in(caseFile.journal());
+    if (proposals.isEmpty()
+        || assessment.mistake().isPresent()
+        || caseFile.journal().active(RetentionEvent.RetentionEnded.class).findAny().isPresent()) {
+      return List.of();
+    }
+    return assessment.reviews().stream()
+        .flatMap(
+            review ->
+                proposals.stranded(review).stream()
+                    .limit(1)
+                    .map(
+                        first ->
+                            new Task(
+                                review.review(),
+                                PROPOSALS,
+                                Task.Kind.RECHECK,
+                                TaskOwner.BUSINESS_UNIT,
+                                "Adopt or remove the proposals that were not agreed",
+                                new Task.Timing(
+                                    proposals.dayOf(first), Optional.empty(), Optional.empty()),
+                                Task.Rank.FIRST)))
+        .toList();
   }
 
   static List<Task> timeRequests(CaseFile caseFile, Assessment assessment) {

@@ -5,6 +5,7 @@ import static org.candour.config.paths.CaseDriver.REVIEW;
 import static org.candour.config.paths.CaseDriver.text;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.PolicyFixtures;
@@ -18,6 +19,9 @@ import org.candour.domain.journal.ProposalEvent.RecommendationProposed;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.PlanProposals;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.PlanTasks;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.Test;
 
@@ -118,7 +122,7 @@ class ProposalsTest {
   void an_older_client_adopts_a_passed_date_with_a_flag() {
     driver.does(recommendation("Train."), action("2026-03-10")).on("2026-03-11");
     int decision = driver.journal().size();
-    driver.by("director").checked(Strictness.RELEASE_1_1).does(plan("agreed"));
+    driver.by("director").checked(Strictness.RELEASE_1_2).does(plan("agreed"));
 
     assertThat(driver.journal().get(decision).verdict().marks()).isNotEmpty();
     assertAdoptedOnce();
@@ -150,6 +154,53 @@ class ProposalsTest {
 
     driver.by("director").does(plan("agreed"));
     assertAdoptedOnce();
+  }
+
+  @Test
+  void a_proposal_that_no_step_is_left_to_adopt_is_the_business_units_task() {
+    driver = CaseDriver.of(SENDS_BACK).post("manager", "director");
+    driver
+        .by("manager")
+        .refers("appraisal", "council", Map.of(), Map.of())
+        .does(recommendation("Train."));
+    assertThat(taskSteps()).doesNotContain(PlanTasks.PROPOSALS);
+
+    driver.by("director").does(driver.decides("decide", "none", Map.of()));
+    assertThat(taskSteps()).contains(PlanTasks.PROPOSALS);
+
+    driver
+        .by("manager")
+        .does(proposals().adoption(any -> true, Optional.empty()).toArray(JournalEvent[]::new));
+    assertThat(taskSteps()).doesNotContain(PlanTasks.PROPOSALS).contains(PlanTasks.RECOMMENDATIONS);
+  }
+
+  private List<String> taskSteps() {
+    return new CaseTasks(driver.caseFile(), driver.assessment())
+        .all().stream().map(Task::step).toList();
+  }
+
+  @Test
+  void a_change_after_adoption_supersedes_the_recommendation_at_the_next_step() {
+    driver.does(
+        new Recommended(
+            "recommendation-1",
+            REVIEW,
+            Optional.empty(),
+            Map.of(Recommended.TEXT, text("Train."))));
+    driver.does(
+        new RecommendationProposed(
+            "proposal-1",
+            REVIEW,
+            Optional.of("recommendation-1"),
+            Map.of(Recommended.TEXT, text("Train all staff."))),
+        action("2026-09-01"));
+    assertThat(driver.assessment().plan().recommendations())
+        .noneMatch(ActionPlan.Recommendation::isSuperseded);
+
+    driver.by("director").does(plan("agreed"));
+    assertThat(driver.assessment().plan().recommendations())
+        .extracting(ActionPlan.Recommendation::isSuperseded)
+        .containsExactly(true, false);
   }
 
   @Test

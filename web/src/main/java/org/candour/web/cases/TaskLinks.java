@@ -89,7 +89,7 @@ public record TaskLinks(CaseView view) {
   private static String recheckPath(Task task) {
     return switch (task.step()) {
       case ProtectionTask.STEP -> "/access#protections";
-      case PlanTasks.RECOMMENDATIONS -> "/actions";
+      case PlanTasks.RECOMMENDATIONS, PlanTasks.PROPOSALS -> "/actions";
       default ->
           PlanTasks.actionOf(task)
               .map(action -> Urls.of("actions", ActionView.number(action), "more-time"))

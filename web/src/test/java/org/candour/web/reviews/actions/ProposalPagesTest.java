@@ -44,7 +44,11 @@ class ProposalPagesTest {
             scenes.framework.agencies().keySet().iterator().next(),
             Optional.empty(),
             DUE,
-            Map.of(ActionAgreed.TEXT, new Value.Text("Ring them."))));
+            Map.of(
+                ActionAgreed.TEXT,
+                new Value.Text("Ring them."),
+                ActionAgreed.MEASURE,
+                new Value.Text("Ten calls."))));
     CaseView view = scenes.view();
     return ProposalsView.of(view, view.assessment().reviews().get(0));
   }
