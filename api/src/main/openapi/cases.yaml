@@ -799,6 +799,110 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseReferrals" }
+  /partnerships/{partnership}/cases/{reference}/questions:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listAgencyQuestions
+      tags: [cases]
+      summary: List the questions put to agencies, with their replies
+      description: >
+        An agency gets only its own. Text that the caller may not read is left out.
+      responses:
+        "200":
+          description: The questions, oldest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyQuestions" }
+    post:
+      operationId: askAgencyQuestion
+      tags: [cases]
+      summary: Put a question to agencies that were asked for a return
+      description: >
+        For the reviewer and the business unit. Each agency gets its own question and task. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AgencyQuestionEntry" }
+            example: { agencies: [police], text: "Who took the call on 5 January?", dueOn: "2030-01-14" }
+      responses:
+        "200":
+          description: The updated questions.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyQuestions" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/questions/{place}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: place, in: path, required: true, description: The number of the entry that asked the question., schema: { type: integer, minimum: 1, maximum: 999999999 } }
+    post:
+      operationId: changeAgencyQuestion
+      tags: [cases]
+      summary: Reply to, chase or withdraw a question, or restrict its reply
+      description: >
+        The agency or the business unit replies and restricts. The reviewer or the business unit chases and withdraws.
+        Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AgencyQuestionChange" }
+            example: { do: chase }
+      responses:
+        "200":
+          description: The updated questions.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AgencyQuestions" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/questions/{place}/upload:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: place, in: path, required: true, description: The number of the entry that asked the question., schema: { type: integer, minimum: 1, maximum: 999999999 } }
+    post:
+      operationId: uploadReplyFile
+      tags: [cases]
+      summary: Upload a file for a reply
+      description: >
+        The request body is the raw file. It is held for one day, and joins the case only when the reply is sent.
+        The default size limit is 100 MB.
+      parameters:
+        - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Letter.pdf } }
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: { type: string, format: binary }
+      responses:
+        "200":
+          description: The token of the held file.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReplyUpload" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/shared-notes:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -3580,6 +3684,44 @@ components:
       properties:
         do: { type: string, enum: [unlink] }
         reference: { type: string, maxLength: 200, description: The other case. }
+    AgencyQuestions:
+      x-record: org.candour.api.cases.questions.QuestionsResponse
+    AgencyQuestion:
+      x-record: org.candour.api.cases.questions.QuestionsResponse$QuestionResponse
+      properties:
+        step: { description: The step of the return that it is about. }
+        status: { description: "`lapsed` means that the case ended without a reply. One can still be sent." }
+    AgencyQuestionReply:
+      x-record: org.candour.api.cases.questions.QuestionsResponse$ReplyResponse
+      properties:
+        files: { description: The numbers of the entries that attached its files. }
+    ReplyUpload:
+      x-record: org.candour.api.cases.questions.QuestionsResource$ReplyUploadResponse
+    AgencyQuestionEntry:
+      type: object
+      required: [agencies, text, dueOn]
+      additionalProperties: false
+      properties:
+        agencies: { type: array, items: { type: string } }
+        text: { type: string, maxLength: 20000 }
+        dueOn: { type: string, format: date }
+    AgencyQuestionChange:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [reply, restrict, chase, withdraw] }
+        text: { type: string, maxLength: 20000, description: The reply. }
+        givenBy: { type: string, description: "Who gave the reply, if the business unit records it." }
+        restricted: { type: boolean, description: "Whether the reply and its files are restricted. The default is false for `reply` and true for `restrict`." }
+        files:
+          type: array
+          items:
+            type: object
+            required: [upload]
+            additionalProperties: false
+            properties:
+              upload: { type: string, maxLength: 2000, description: A token from `uploadReplyFile`. }
     SharedNotes:
       x-record: org.candour.api.cases.notes.SharedNotesResource$SharedNotesResponse
     SharedNote:

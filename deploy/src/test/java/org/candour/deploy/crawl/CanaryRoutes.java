@@ -245,6 +245,8 @@ record CanaryRoutes(CanaryCase subject) {
       return subject.ids("entry");
     } else if (path.contains("/{agency}/proposals/")) {
       return subject.ids("proposal entry");
+    } else if (path.contains("{reference}/questions/")) {
+      return subject.ids("question entry");
     } else if (path.contains("/referrals/{place}")) {
       return subject.ids("referral entry");
     } else if (path.contains("/samples/")) {

@@ -135,6 +135,7 @@ record CanarySteps(CanaryCase subject) {
       onReturn(NOT_INVOLVED, "{'do': 'send-return', 'answer': 'not-involved'}");
     }
     correctAndErase(place, field);
+    askAndReply();
     saveDraft(field);
     subject.post(
         DRAFTER,
@@ -143,6 +144,19 @@ record CanarySteps(CanaryCase subject) {
             + " 'contact': {'name': 'Sam Reed', 'address': 'sam.reed@example.org'}}");
     subject.remember(
         "proposal entry", subject.entryWith(Canary.RETURN_PROPOSAL).path("place").asText());
+  }
+
+  /** The business unit puts a question to the respondent's agency, which replies. */
+  private void askAndReply() {
+    String url = subject.caseUrl() + "/questions";
+    subject.post(
+        UNIT,
+        url,
+        "{'agencies': ['%s'], 'text': '$QUESTION_TO_AGENCY', 'dueOn': '2099-01-01'}",
+        agencyOf(RESPONDENT));
+    String question = subject.entryWith(Canary.QUESTION_TO_AGENCY).path("place").asText();
+    subject.remember("question entry", question);
+    subject.post(RESPONDENT, url + "/" + question, "{'do': 'reply', 'text': '$REPLY_TO_QUESTION'}");
   }
 
   /** The business unit uploads one file and abandons it, then saves another as the return. */

@@ -163,7 +163,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return new TenantTestData(unit, partnership, values.with("kept", id), all);
   }
 
-  /** Returns these records after the contact of the agency that owes a return proposes another. */
+  /**
+   * Returns these records after the agency that owes a return proposes another contact and is asked
+   * a question.
+   */
   TenantTestData withProposalBy(CrawlUser contact) {
     String aCase = "/api/partnerships/" + partnership + "/cases/" + values.of("", "reference");
     contact.post(
@@ -173,6 +176,13 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     JsonNode proposal = last(journal(unit, aCase), "colleague-proposed");
     Map<String, String> all = new HashMap<>(values.byName());
     all.put("{agency}/proposals:place", proposal.path("place").asText());
+    unit.post(
+        aCase + "/questions",
+        "{'agencies': ['%s'], 'text': 'Who took the call?', 'dueOn': '2099-01-01'}"
+            .formatted(values.of("/return", "agency")));
+    all.put(
+        "{reference}/questions:place",
+        last(journal(unit, aCase), "agency-question-asked").path("place").asText());
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks).withCurrentEtags();
   }
 
@@ -340,6 +350,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
           "agreed",
           "on",
           "until",
+          "dueOn",
           "happened",
           "start-delay:since",
           "review-delay:since",

@@ -68,7 +68,7 @@ public class DemoFixture extends TestNode implements AutoCloseable {
   }
 
   /** Copies these partnerships as they are now. The copy's clock goes on from this one's. */
-  DemoFixture copy(String... partnerships) {
+  public DemoFixture copy(String... partnerships) {
     return copy(installation.database(), clock.instant(), partnerships);
   }
 
@@ -96,7 +96,7 @@ public class DemoFixture extends TestNode implements AutoCloseable {
   }
 
   /** Runs the lines of one script, and returns its case's reference. */
-  String run(PartnershipId partnership, JsonNode lines) {
+  public String run(PartnershipId partnership, JsonNode lines) {
     Framework framework = provisioner.framework(partnership);
     var dates = new DemoScriptDates(clock.today(), BankHolidays.of(framework.bankHolidays()));
     var runner = new DemoScriptRunner(casework, documents, partnership, framework, dates);
@@ -105,7 +105,7 @@ public class DemoFixture extends TestNode implements AutoCloseable {
   }
 
   /** Returns the lines of the demo's first script that contains the text. */
-  static JsonNode scriptWith(PartnershipId partnership, String text) {
+  public static JsonNode scriptWith(PartnershipId partnership, String text) {
     return DemoDataFiles.read(partnership.value())
         .valueStream()
         .filter(script -> script.toString().contains(text))

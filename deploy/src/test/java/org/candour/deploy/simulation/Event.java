@@ -18,6 +18,7 @@ enum Event {
   JOBS_RUN(at -> new Developments(at).runJobs()),
   PROJECTIONS_MISSING(at -> at.watcher().loseProjections()),
   MORE_TIME_ASKED(at -> new Developments(at).askForMoreTime()),
+  QUESTION_ASKED(QuestionWork::ask),
   ACTIONS_AGREED(at -> new Developments(at).agreeActions()),
   SUBJECT_ADDED(at -> new Developments(at).addSubject()),
   SUBJECT_DIES(at -> new Developments(at).recordDeath()),

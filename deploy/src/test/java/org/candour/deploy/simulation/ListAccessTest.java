@@ -70,6 +70,7 @@ class ListAccessTest {
               "they need a certain moment, and the simulation's own acts include them",
               List.of(
                   Event.MORE_TIME_ASKED,
+                  Event.QUESTION_ASKED,
                   Event.CONTACT_CONFLICTED,
                   Event.DUTY_WITHDRAWN,
                   Event.FACT_CORRECTED,

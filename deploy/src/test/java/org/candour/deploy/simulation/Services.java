@@ -6,6 +6,7 @@ import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileKeys;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
@@ -26,6 +27,7 @@ record Services(
     Casework casework,
     QueryRunner queries,
     AttachmentService attachments,
+    QuestionService questions,
     PackService packs,
     PackPdfGenerator packGenerator,
     DeadlineRecalculator deadlines,
@@ -45,6 +47,7 @@ record Services(
         casework,
         new QueryRunner(store, cache, clock),
         new AttachmentService(store, cache, clock, storage),
+        new QuestionService(store, cache, clock, storage),
         new PackService(store, cache, clock, storage, new PackWorkTrigger()),
         new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger()),
         new DeadlineRecalculator(store, cache, clock),

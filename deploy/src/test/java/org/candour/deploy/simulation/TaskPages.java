@@ -39,6 +39,7 @@ final class TaskPages {
       case REQUEST_RETURNS -> new ReturnWork(visit).request();
       case CHASE -> new ReturnWork(visit).chase();
       case RETURN, REPLY -> new ReturnWork(visit).send();
+      case ANSWER_QUESTION -> QuestionWork.reply(visit);
       case BOOK, BOOK_AHEAD -> new MeetingWork(visit).book();
       case SEND_PACK -> new MeetingWork(visit).sendPack();
       case APPOINT_MEMBERS -> throw new AssertionError("Every group has members.");

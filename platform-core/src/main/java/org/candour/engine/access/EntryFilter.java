@@ -2,6 +2,7 @@ package org.candour.engine.access;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +57,7 @@ final class EntryFilter {
   private final CaseReader reader;
   private final Assessment assessment;
   private final Set<ReviewStepKey> shared;
+  private final Set<JournalEvent> replyFiles = new HashSet<>();
   private final List<JournalEntry> visible = new ArrayList<>();
   private final Map<Long, Disclosure> disclosed = new HashMap<>();
 
@@ -85,6 +87,13 @@ final class EntryFilter {
     this.reader = reader;
     this.assessment = assessment;
     this.shared = shared;
+    for (JournalEntry entry : journal) {
+      if (entry.event() instanceof QuestionEvent.QuestionReplied reply) {
+        journal.stream()
+            .filter(file -> reply.files().contains(file.sequence()))
+            .forEach(file -> replyFiles.add(file.event()));
+      }
+    }
     for (int index = 0; index < journal.size(); index++) {
       JournalEntry entry = journal.get(index);
       Disclosure disclosure = isOwnOrShared(entry) ? Disclosure.WHOLE : disclosure(journal, index);
@@ -357,7 +366,7 @@ final class EntryFilter {
     if (assessment.plan().action(target.step(), target.review()).isPresent()) {
       return seesAction(target.step());
     }
-    return shared.contains(target)
+    return (shared.contains(target) && !(replyFiles.contains(file) && reader.isAskedForReturn()))
         || file.agency().map(reader::represents).orElseGet(() -> isOwnStep(target));
   }
 

@@ -68,6 +68,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     PlanTasks.strandedProposals(caseFile, assessment)
         .forEach(task -> byCode.put(task.code(), task));
     PlanTasks.timeRequests(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
+    QuestionTasks.in(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
     ProtectionTask.of(caseFile, assessment).ifPresent(task -> byCode.put(task.code(), task));
     List<Task> ranked = new ArrayList<>();
     for (Task task : joint.merged(List.copyOf(byCode.values()))) {

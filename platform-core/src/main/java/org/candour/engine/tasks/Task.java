@@ -35,6 +35,8 @@ public record Task(
     RETURN,
     /** A duty of each agency that is not a return, such as briefing its staff. */
     REPLY,
+    /** An agency's reply to a question about its return. */
+    ANSWER_QUESTION,
     /** Booking a meeting while the work for it is still being done. */
     BOOK_AHEAD,
     BOOK,
@@ -70,6 +72,7 @@ public record Task(
     public boolean isStep() {
       return switch (this) {
         case RECHECK,
+            ANSWER_QUESTION,
             ANSWER_CHALLENGE,
             REVIEW_DELAY,
             SEND_PACK,
@@ -108,7 +111,7 @@ public record Task(
      * Whether it is an agency's own answer, which the business unit and the scrutineer never owe.
      */
     public boolean isForAgency() {
-      return this == RETURN || this == REPLY || this == CHECK_FACTS;
+      return this == RETURN || this == REPLY || this == ANSWER_QUESTION || this == CHECK_FACTS;
     }
   }
 

@@ -25,6 +25,16 @@ public final class ReturnUrls {
     return step(view, of) + Urls.of("return", of.agency());
   }
 
+  /** Returns the URL of the form that puts a question to agencies. */
+  public static String ask(CaseView view) {
+    return CaseHeader.url(view) + "/questions";
+  }
+
+  /** Returns the URL of the page on which a question is read and answered. */
+  public static String question(CaseView view, long id) {
+    return ask(view) + "/" + id;
+  }
+
   public static String upload(CaseView view, AgencyReturn of) {
     return of(view, of) + "/upload";
   }

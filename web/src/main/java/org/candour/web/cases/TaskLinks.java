@@ -17,6 +17,7 @@ import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.PlanTasks;
 import org.candour.engine.tasks.ProtectionTask;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Urls;
@@ -60,6 +61,8 @@ public record TaskLinks(CaseView view) {
       case CONFIRM_DETAILS -> base + detailsPath(task);
       case PREPARE_REPORT, SIGN_OFF_REPORT, CHANGE_REPORT -> ReviewUrls.report(base, task.review());
       case WRITE_SECTION -> sectionUrl(task);
+      case ANSWER_QUESTION ->
+          ReturnUrls.question(view, QuestionTasks.questionOf(task).orElseThrow());
       case ANSWER_REQUEST -> base + "/reviewer";
       case ANSWER_CHALLENGE -> base + "#challenge";
       case REVIEW_DELAY -> DelayCard.url(view, task.review());

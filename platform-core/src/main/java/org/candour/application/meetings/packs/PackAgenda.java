@@ -89,7 +89,7 @@ record PackAgenda(PackParts papers, List<Place> places) {
     long returns =
         listed.stream()
             .map(this::part)
-            .filter(part -> part.kind() == PackedPart.Kind.RETURN)
+            .filter(part -> part.kind() == PackedPart.Kind.RETURN && !ReplyParts.includes(part))
             .map(PackedPart::title)
             .distinct()
             .count();
@@ -114,7 +114,7 @@ record PackAgenda(PackParts papers, List<Place> places) {
           switch (part.kind()) {
             case RETURN ->
                 new Entry(
-                    returns == 1 ? part.title() : "Returns from " + returns + " agencies",
+                    returns <= 1 ? part.title() : "Returns from " + returns + " agencies",
                     originals.stream().map(this::original).collect(Collectors.joining("\n")),
                     index);
             case FILE ->

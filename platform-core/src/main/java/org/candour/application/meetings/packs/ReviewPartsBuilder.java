@@ -59,6 +59,7 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
                     .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.LEFT_OUT) : part))
         .forEach(parts::add);
     new ProposalsPart(snapshot).part().ifPresent(parts::add);
+    parts.addAll(new ReplyParts(snapshot).all());
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();
     files.stream()

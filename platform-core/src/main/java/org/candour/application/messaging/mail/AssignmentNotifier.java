@@ -14,6 +14,7 @@ import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.RequestedTask;
 import org.candour.engine.tasks.Task;
 
@@ -88,6 +90,16 @@ public record AssignmentNotifier(
         .forEach(
             entry ->
                 reminded((AgenciesAsked) entry.event(), continuing, recipients, entry.sequence()));
+    for (JournalEntry entry : entries) {
+      if (entry.event() instanceof QuestionEvent.QuestionChased chased) {
+        List<Task> owed =
+            continuing.stream()
+                .filter(
+                    task -> QuestionTasks.questionOf(task).equals(Optional.of(chased.question())))
+                .toList();
+        enqueueTasks(owed, recipients, MailKind.REMINDED, Long.toString(entry.sequence()));
+      }
+    }
   }
 
   /** Announces each task on a document once for each time that it is asked for. */
@@ -133,7 +145,9 @@ public record AssignmentNotifier(
    * and the policy says who is told that a return is overdue.
    */
   public static boolean isEmailed(Task task, Instant now) {
-    return task.isCurrent(now) && task.kind().isStep() && task.kind() != Task.Kind.CHASE;
+    return task.isCurrent(now)
+        && (task.kind().isStep() || task.kind().isForAgency())
+        && task.kind() != Task.Kind.CHASE;
   }
 
   /** Notifies every recipient of a notice, whether or not they have access to the case. */

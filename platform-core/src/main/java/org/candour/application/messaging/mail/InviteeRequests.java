@@ -74,11 +74,12 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   }
 
   /**
-   * Whether the task is a current return of the invitee's agency, in a case that will open for
-   * them.
+   * Whether the task is a current return or question of the invitee's agency, in a case that will
+   * open for them.
    */
   boolean includes(String caseId, Task task) {
-    if (task.kind() != Task.Kind.RETURN || !task.isCurrent(context.now())) {
+    boolean requested = task.kind() == Task.Kind.RETURN || task.kind() == Task.Kind.ANSWER_QUESTION;
+    if (!requested || !task.isCurrent(context.now())) {
       return false;
     }
     List<Appointment> reserved =

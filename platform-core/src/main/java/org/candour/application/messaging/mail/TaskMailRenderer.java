@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.CaseRow;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -25,6 +24,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
 
@@ -45,7 +45,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                 forRecipient(
                     row,
                     loaded,
-                    new ReviewStepKey(task.review(), task.step()),
+                    visible -> shows(visible, task),
                     person -> tasks.isFor(task, person),
                     task(
                         MailKind.of(row.kind()),
@@ -86,7 +86,11 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                             forRecipient(
                                 row,
                                 loaded,
-                                new ReviewStepKey(step.review(), step.step()),
+                                visible ->
+                                    visible
+                                        .assessment()
+                                        .step(step.review(), step.step())
+                                        .isPresent(),
                                 person ->
                                     step.isFor(person, loaded.caseFile(), authority, assessment),
                                 agendaItem(step, when, caseRow.reference()))));
@@ -95,18 +99,23 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   private Optional<MailItem> forRecipient(
       OutboxRow row,
       LoadedCase loaded,
-      ReviewStepKey step,
+      Predicate<VisibleCase> isShown,
       Predicate<PersonId> isOwner,
       MailItem item) {
     VisibleCase visible =
         AccessEngine.visibleTo(loaded.caseFile(), loaded.assessment(), row.person());
     boolean mustDeclare = !visible.toDeclare().isEmpty();
-    boolean seen = visible.assessment().step(step.review(), step.step()).isPresent();
+    boolean seen = isShown.test(visible);
     if (!context.isFor(row.person(), isOwner) || !(mustDeclare || seen)) {
       return Optional.empty();
     }
     MailItem worded = mustDeclare ? item.withDeclarationFirst() : item;
     return Optional.of(isOwner.test(row.person()) ? worded : worded.withOpening(COVER));
+  }
+
+  private static boolean shows(VisibleCase visible, Task task) {
+    return QuestionTasks.questionOf(task).flatMap(visible.journal()::find).isPresent()
+        || visible.assessment().step(task.review(), task.step()).isPresent();
   }
 
   private Optional<Task> find(LoadedCase loaded, String code) {
@@ -176,6 +185,17 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
             task.dueBefore().filter(due -> !task.isTarget()),
             context.now(),
             sender);
+    Optional<Long> question = QuestionTasks.questionOf(task);
+    if (question.isPresent()) {
+      return text.task(
+          task.name(),
+          MailItem.Link.to(
+              "Read the question and reply for " + task.owner().name(),
+              "cases",
+              reference,
+              "questions",
+              question.get().toString()));
+    }
     if (!task.kind().isForAgency() || review.type().isOfCase()) {
       return text.task(task.name(), MailItem.Link.to("Open the case", "cases", reference));
     }

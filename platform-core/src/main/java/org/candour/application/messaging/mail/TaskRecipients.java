@@ -41,7 +41,9 @@ public final class TaskRecipients {
   public List<PersonId> of(Task task) {
     CaseTasks tasks = new CaseTasks(caseFile, assessment);
     return matching(person -> tasks.isFor(task, person)).stream()
-        .filter(person -> task.kind().isStep() || tasks.isFor(task, person))
+        .filter(
+            person ->
+                task.kind().isStep() || task.kind().isForAgency() || tasks.isFor(task, person))
         .toList();
   }
 

@@ -14,6 +14,7 @@ import org.candour.application.work.home.ListedTask.Kind;
 import org.candour.application.work.home.ListedTask.Timing;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
@@ -88,7 +89,8 @@ record ChaseTasks(TaskQuery inCases) {
         first.reference(),
         first.subject(),
         "",
-        TaskPaths.of("cases", first.reference()),
+        TaskPaths.of("cases", first.reference())
+            + QuestionTasks.questionOf(task).map(id -> "/questions/" + id).orElse(""),
         new Timing(task.dueBefore(), true, Optional.empty(), Optional.empty()));
   }
 }

@@ -28,7 +28,8 @@ import org.candour.engine.tasks.Task;
 /**
  * All of a partnership's work that has a reminder today, read once for everyone.
  *
- * @param requests what people were asked for by name, but not on the day of asking
+ * @param requests what people were asked for by name and agencies in a question, but not on the day
+ *     of asking
  * @param tasks the open tasks of the cases that have a deadline, by case id
  * @param access who may open the cases concerned, by case id
  */
@@ -40,7 +41,9 @@ record DueReminders(
     Map<String, List<Task>> tasks,
     Map<String, CaseAccessProjection> access) {
   private static final List<Task.Kind> REQUESTS =
-      Stream.of(Task.Kind.values()).filter(Task.Kind::isPersonalRequest).toList();
+      Stream.of(Task.Kind.values())
+          .filter(kind -> kind.isPersonalRequest() || kind == Task.Kind.ANSWER_QUESTION)
+          .toList();
 
   private static final CaseAccessProjection NO_PARTIES =
       new CaseAccessProjection(List.of(), Set.of(), Map.of());

@@ -84,6 +84,7 @@ final class ReminderRun {
         .forEach(new OverdueActionNotifier(context, batch)::notifyRecipients);
     remindOfLearning(people);
     unitDeadlines.forEach(this::remindInvitees);
+    visibleTo(businessUnit, due.requests()).forEach(this::remindInviteesOfQuestion);
     batch.enqueue();
   }
 
@@ -169,7 +170,11 @@ final class ReminderRun {
       Task task = request.item().task();
       if (own.isOwn(task) && due.accessTo(request.caseId()).admits(own.scope())) {
         LocalDate by = LondonTime.lastDay(task.dueBefore().orElseThrow());
-        remind(List.of(own.scope().person()), request, task.code(), by.toString());
+        if (task.kind().isForAgency()) {
+          remindWithCover(own.scope().person(), request, task.code(), by.toString());
+        } else {
+          remind(List.of(own.scope().person()), request, task.code(), by.toString());
+        }
       }
     }
   }
@@ -215,6 +220,14 @@ final class ReminderRun {
         String key = keyOf(deadline.reminder(), deadline.item().row().occurrence());
         new InvitationLinkIssuer(context).remind(deadline.caseId(), task, key, quietSince);
       }
+    }
+  }
+
+  private void remindInviteesOfQuestion(Due<OpenTaskItem> request) {
+    Task task = request.item().task();
+    if (task.kind() == Task.Kind.ANSWER_QUESTION) {
+      String key = keyOf(request.reminder(), task.lastDay().orElseThrow().toString());
+      new InvitationLinkIssuer(context).remind(request.caseId(), task, key, quietSince);
     }
   }
 

@@ -12,6 +12,7 @@ import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
@@ -29,6 +30,7 @@ import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.PeopleConcerned;
+import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -155,6 +157,9 @@ public record LimitedCasePage(
   }
 
   private static boolean isOwn(JournalEntry entry, Caller caller) {
+    if (entry.event() instanceof QuestionEvent.QuestionReplied reply) {
+      return caller.agencies().contains(reply.agency());
+    }
     if (entry.event() instanceof ReviewOpened referral) {
       return caller.agencies().contains(referral.agency());
     }
@@ -166,6 +171,9 @@ public record LimitedCasePage(
 
   /** A return has a page of its own, where it can still be withdrawn. */
   private static String address(KnownEntry known, CaseView view, String base) {
+    if (known.event() instanceof QuestionEvent.QuestionReplied reply) {
+      return ReturnUrls.question(view, reply.question());
+    }
     if (known.event() instanceof StepDone done
         && done.agency().isPresent()
         && hasReturnPage(done, view)) {

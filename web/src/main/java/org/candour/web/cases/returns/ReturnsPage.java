@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.domain.rule.Plural;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.LateWorkLine;
+import org.candour.web.cases.questions.QuestionList;
 import org.candour.web.common.Link;
 
 /**
@@ -16,6 +17,7 @@ public record ReturnsPage(
     CaseHeader head,
     List<RequestConfirmation> confirmation,
     List<Group> groups,
+    QuestionList questions,
     List<LateWorkLine> late,
     List<Earlier> earlier,
     boolean mailMissing,

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.Respondents;
@@ -36,6 +37,7 @@ import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.LateWorkLine;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.questions.QuestionList;
 import org.candour.web.common.Link;
 
 /**
@@ -60,6 +62,7 @@ public record ReturnsPageBuilder(
   ReturnsPage build(
       Optional<RequestConfirmation> confirmation,
       List<FileView> files,
+      CaseQuestions questions,
       Optional<AgencyReturn> selected,
       int page) {
     CaseReturns returns = new CaseReturns(view, files);
@@ -87,6 +90,7 @@ public record ReturnsPageBuilder(
         CaseHeader.of(view, ReturnUrls.TAB),
         confirmation.stream().toList(),
         groups,
+        QuestionList.of(questions, open),
         late(),
         earlier(returns),
         view.caller().canChangeCases() && !mailServer,

@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnService;
@@ -23,6 +24,7 @@ import org.candour.web.common.form.FormPage;
 public class ReturnsTab {
   @Inject ReturnRequestService returnRequestService;
   @Inject ReturnService returnService;
+  @Inject QuestionService questions;
   @Inject EmailAvailability email;
 
   /** Returns whether this user's partnership sends emails. A practice area never does. */
@@ -57,6 +59,11 @@ public class ReturnsTab {
                 manages ? returnRequestService.respondents(user, view.reference()) : Map.of(),
                 manages ? returnService.lastEmailed(user, view.reference()) : Map.of(),
                 sendsEmail(view.caller()))
-            .build(confirmation, returns.files(), selected, page));
+            .build(
+                confirmation,
+                returns.files(),
+                questions.view(user, view.reference()).orElseThrow(NotFoundException::new),
+                selected,
+                page));
   }
 }

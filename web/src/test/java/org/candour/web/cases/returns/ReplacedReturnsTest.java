@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -69,7 +70,12 @@ class ReplacedReturnsTest {
     CaseView view = fixture.reported(returnFrom("icb")).replacedBy("rapid-review").view();
     ReturnsPage page =
         new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
-            .build(Optional.empty(), List.of(), Optional.empty(), 1);
+            .build(
+                Optional.empty(),
+                List.of(),
+                new CaseQuestions(view, List.of(), false, Map.of()),
+                Optional.empty(),
+                1);
 
     assertThat(page.groups().get(0).section().rows())
         .extracting(ReturnRow::status)
@@ -174,7 +180,12 @@ class ReplacedReturnsTest {
 
   private static ReturnsPage tab(CasePageFixture fixture) {
     return new ReturnsPageBuilder(fixture.view(), Map.of(), Map.of(), true)
-        .build(Optional.empty(), List.of(), Optional.empty(), 1);
+        .build(
+            Optional.empty(),
+            List.of(),
+            new CaseQuestions(fixture.view(), List.of(), false, Map.of()),
+            Optional.empty(),
+            1);
   }
 
   private static ProgressEvent returnFrom(String agency) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.common.command.ReturnRequestCommand;
@@ -117,7 +118,12 @@ class RequestPagesTest {
     CaseView view = fixture.advance().view();
     ReturnsPage page =
         new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
-            .build(Optional.empty(), List.of(), Optional.empty(), 1);
+            .build(
+                Optional.empty(),
+                List.of(),
+                new CaseQuestions(view, List.of(), false, Map.of()),
+                Optional.empty(),
+                1);
     assertThat(page.groups())
         .extracting(ReturnsPage.Group::section)
         .flatExtracting(ReturnsPage.Section::rows)
@@ -131,7 +137,12 @@ class RequestPagesTest {
     CaseView view = CasePageFixture.rapidReview().doneOutside("agency-summaries").view();
     ReturnsPage page =
         new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
-            .build(Optional.empty(), List.of(), Optional.empty(), 1);
+            .build(
+                Optional.empty(),
+                List.of(),
+                new CaseQuestions(view, List.of(), false, Map.of()),
+                Optional.empty(),
+                1);
     assertThat(rendered("returns/returns.vm", page))
         .contains("These returns were collected outside Candour")
         .doesNotContain("No agencies have been asked", "Request agency returns");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.engine.tasks.UnheldWork;
 import org.candour.web.CasePageFixture;
@@ -37,7 +38,12 @@ class UnheldWarningTest {
         "returns/returns.vm",
         CaseHeader.page(view.caller(), "Returns"),
         new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
-            .build(Optional.empty(), List.of(), Optional.empty(), 1));
+            .build(
+                Optional.empty(),
+                List.of(),
+                new CaseQuestions(view, List.of(), false, Map.of()),
+                Optional.empty(),
+                1));
   }
 
   @Test

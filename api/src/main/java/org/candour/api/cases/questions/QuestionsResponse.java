@@ -1,0 +1,71 @@
+package org.candour.api.cases.questions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.domain.journal.QuestionEvent;
+import org.candour.engine.assessment.AgencyQuestion;
+
+/**
+ * The questions of a case that the caller may see, oldest first.
+ *
+ * @param askable the agencies that the caller can ask
+ */
+public record QuestionsResponse(List<QuestionResponse> questions, List<String> askable)
+    implements JsonResponse {
+  /** One question, identified by the sequence number of its entry. */
+  public record QuestionResponse(
+      long place,
+      String review,
+      String step,
+      String agency,
+      QuestionEvent.Cause cause,
+      Optional<String> text,
+      LocalDate askedOn,
+      LocalDate dueOn,
+      AgencyQuestion.Status status,
+      Optional<ReplyResponse> reply) {}
+
+  /** A reply, with the sequence numbers of the entries that attached its files. */
+  public record ReplyResponse(
+      long place,
+      LocalDate repliedOn,
+      Optional<String> text,
+      Optional<String> givenBy,
+      boolean restricted,
+      List<Long> files) {}
+
+  static QuestionsResponse of(CaseQuestions questions) {
+    return new QuestionsResponse(
+        questions.all().stream()
+            .map(question -> of(question, questions.isRestricted(question)))
+            .toList(),
+        List.copyOf(questions.askable().keySet()));
+  }
+
+  private static QuestionResponse of(AgencyQuestion question, boolean restricted) {
+    return new QuestionResponse(
+        question.id(),
+        question.asked().review(),
+        question.asked().step(),
+        question.agency(),
+        question.cause(),
+        question.text(),
+        question.askedOn(),
+        question.dueOn(),
+        question.status(),
+        question
+            .reply()
+            .map(
+                reply ->
+                    new ReplyResponse(
+                        reply.sequence(),
+                        reply.happened().day(),
+                        question.replyText(),
+                        question.replyGivenBy(),
+                        restricted,
+                        question.replyFiles().stream().sorted().toList())));
+  }
+}

@@ -1,0 +1,98 @@
+package org.candour.web.cases.questions;
+
+import java.time.LocalDate;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.ReturnUrls;
+
+/**
+ * View model of a question and its reply.
+ *
+ * @param asked who asked it and when
+ * @param text the question, or why the reader does not have it
+ * @param replied who replied and when; empty until there is a reply
+ * @param reply the reply, or why the reader does not have it
+ */
+public record QuestionCard(
+    String agency,
+    String href,
+    String status,
+    String colour,
+    String asked,
+    String text,
+    String replied,
+    String reply,
+    boolean restricted) {
+
+  public static QuestionCard of(CaseQuestions questions, AgencyQuestion question) {
+    CaseView view = questions.view();
+    boolean restricted = questions.isRestricted(question);
+    String withheld =
+        restricted ? "The agency has restricted this reply." : "You cannot read this reply.";
+    return new QuestionCard(
+        FrameworkNames.agency(view.framework(), question.agency()),
+        ReturnUrls.question(view, question.id()),
+        status(question, LondonTime.dayOf(view.assessment().about())),
+        colour(question.status()),
+        asked(question, view),
+        question.text().orElse("You cannot read this question."),
+        question.reply().map(reply -> replied(question, reply, view)).orElse(""),
+        question.reply().isEmpty() ? "" : question.replyText().orElse(withheld),
+        restricted && question.replyText().isPresent());
+  }
+
+  private static String status(AgencyQuestion question, LocalDate today) {
+    return switch (question.status()) {
+      case LATE -> "Overdue since " + CaseDates.brief(question.dueOn(), today);
+      case DUE -> "Due " + CaseDates.brief(question.dueOn(), today);
+      case REPLIED -> "Replied";
+      case LAPSED -> "No reply";
+      case WITHDRAWN -> "Withdrawn";
+    };
+  }
+
+  private static String colour(AgencyQuestion.Status status) {
+    return switch (status) {
+      case LATE -> "red";
+      case DUE -> "blue";
+      case REPLIED -> "green";
+      case LAPSED, WITHDRAWN -> "grey";
+    };
+  }
+
+  private static String asked(AgencyQuestion question, CaseView view) {
+    String cause =
+        switch (question.cause()) {
+          case PERSON -> "by " + author(question.entry(), view);
+          case DEFERRAL -> "after a deferral";
+          case CORRECTION -> "after a correction";
+        };
+    return "Asked "
+        + cause
+        + " on "
+        + LondonTime.format(question.askedOn())
+        + "."
+        + question.chased().map(day -> " Reminded on " + LondonTime.format(day) + ".").orElse("");
+  }
+
+  private static String replied(AgencyQuestion question, KnownEntry reply, CaseView view) {
+    return question
+            .replyGivenBy()
+            .map(name -> "Given by " + name + ". Recorded by ")
+            .orElse("Sent by ")
+        + author(reply, view)
+        + " on "
+        + LondonTime.format(reply.happened().day())
+        + ".";
+  }
+
+  private static String author(KnownEntry known, CaseView view) {
+    return PersonNames.nameOf(view.names(), known.entry().metadata().by().person());
+  }
+}

@@ -1,0 +1,166 @@
+package org.candour.web.cases.questions;
+
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.files.HeldFile;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.application.cases.questions.QuestionService;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.QuestionCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.domain.journal.QuestionEvent;
+import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractPageController;
+import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
+import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FailureReasons;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/** The page of one question, on which it is answered, chased or withdrawn. */
+@Path("p/{partnership}/cases/{reference}/questions/{place:  \\d{1,9}}")
+public class QuestionController extends AbstractPageController {
+  /** About the most that an email can carry. */
+  private static final int MAX_BYTES = 25 * 1024 * 1024;
+
+  private static final String FILE = "file";
+  private static final Control<String> REPLY =
+      Control.narrative("reply", "The reply").required("Enter the reply");
+  private static final Control<String> GIVEN_BY =
+      Control.text(QuestionEvent.QuestionReplied.GIVEN_BY);
+  private static final Control<Boolean> RESTRICTED = Control.checkbox("restricted");
+  private static final Control<List<String>> UPLOADS = Control.checkboxes("uploads");
+
+  @Inject QuestionService service;
+  @Inject EmailAvailability email;
+
+  @PathParam("place")
+  long id;
+
+  @GET
+  public Response show() {
+    CaseQuestions questions = found(service.view(user(), reference));
+    return questions.view().toDeclare().isEmpty()
+        ? flow(questions).show()
+        : DeclarationLinks.redirect(questions.view(), ReturnUrls.question(questions.view(), id));
+  }
+
+  @POST
+  @AcceptsFileUpload(besideAnswers = MAX_BYTES)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(FormData data) throws IOException {
+    CaseQuestions questions = found(service.view(user(), reference));
+    FormFlow flow = flow(questions);
+    return switch (data.text("do")) {
+      case "chase" ->
+          run(flow, data, new QuestionCommand.ChaseQuestion(id), FlashMessage.QUESTION_CHASED);
+      case "withdraw" ->
+          run(
+              flow,
+              data,
+              new QuestionCommand.WithdrawQuestion(id),
+              FlashMessage.QUESTION_WITHDRAWN);
+      case "restrict", "lift" ->
+          run(
+              flow,
+              data,
+              new QuestionCommand.RestrictReply(id, data.is("do", "restrict")),
+              FlashMessage.RETURN_RESTRICTED);
+      default -> holdFile(questions, flow, data);
+    };
+  }
+
+  /** A file is held first, so that it is not lost if the reply is refused. */
+  private Response holdFile(CaseQuestions questions, FormFlow flow, FormData data)
+      throws IOException {
+    Optional<UploadedFormFile> file = UploadedFormFile.of(request);
+    if (file.isEmpty()) {
+      return reply(flow, data);
+    }
+    if (file.get().tooLarge()) {
+      return flow.reject(
+          data, List.of(FieldError.input(FILE, "The file must be smaller than 25 MB")));
+    }
+    Outcome<HeldFile> held =
+        service.upload(
+            questions,
+            found(questions.find(id)),
+            new IncomingFile(
+                file.get().name(), new ByteArrayInputStream(file.get().content().array())));
+    if (!(held instanceof Outcome.Done<HeldFile> done)) {
+      return flow.reject(
+          data,
+          FailureReasons.of(held).stream().map(reason -> FieldError.of(reason, FILE)).toList());
+    }
+    List<String> tokens = new ArrayList<>(data.all(UPLOADS.name()));
+    tokens.add(done.result().token());
+    return reply(flow, data.with(UPLOADS.name(), tokens));
+  }
+
+  private Response reply(FormFlow flow, FormData data) {
+    if (data.is("go", "attach")) {
+      return flow.show(data);
+    }
+    return flow.controls(REPLY, GIVEN_BY, RESTRICTED, UPLOADS)
+        .submit(
+            data,
+            options ->
+                service.execute(
+                    user(),
+                    reference,
+                    new QuestionCommand.ReplyToQuestion(
+                        id,
+                        REPLY.get(data),
+                        data.all(UPLOADS.name()),
+                        RESTRICTED.find(data).orElse(false),
+                        GIVEN_BY.find(data)),
+                    options),
+            after -> back(after, FlashMessage.QUESTION_REPLIED));
+  }
+
+  private Response run(
+      FormFlow flow, FormData data, QuestionCommand command, FlashMessage message) {
+    return flow.submit(
+        data,
+        options -> service.execute(user(), reference, command, options),
+        after -> back(after, message));
+  }
+
+  private Response back(CaseQuestions questions, FlashMessage message) {
+    return PageResponses.redirectTo(ReturnUrls.question(questions.view(), id), message);
+  }
+
+  private FormFlow flow(CaseQuestions questions) {
+    AgencyQuestion question = found(questions.find(id));
+    return FormFlow.of(
+        "questions/question.vm",
+        CaseHeader.subpage(questions.view(), "A question about a return"),
+        form ->
+            QuestionPage.of(
+                questions,
+                question,
+                form.data().all(UPLOADS.name()).stream()
+                    .flatMap(token -> service.uploaded(questions, question, token).stream())
+                    .toList(),
+                email.isEnabled(questions.view().caller())));
+  }
+}

@@ -1,0 +1,76 @@
+package org.candour.web.cases.questions;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.HeldFile;
+import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ReturnUrls;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.Question;
+
+/**
+ * View model of the page of one question.
+ *
+ * @param files those of the reply that the reader can open
+ * @param held the files that have been uploaded for a reply that is not yet sent
+ * @param actions what else the reader can do, by the value of {@code do}
+ */
+public record QuestionPage(
+    QuestionCard card,
+    String caseUrl,
+    String back,
+    List<Link> files,
+    boolean canReply,
+    boolean onBehalf,
+    List<Question.Pick> held,
+    Map<String, String> actions) {
+
+  static QuestionPage of(
+      CaseQuestions questions, AgencyQuestion question, List<HeldFile> held, boolean sendsEmail) {
+    CaseView view = questions.view();
+    Map<String, String> actions = new LinkedHashMap<>();
+    if (questions.canChase(question)) {
+      actions.put("chase", sendsEmail ? "Email a reminder" : "Record a chase");
+    }
+    if (questions.canWithdraw(question)) {
+      actions.put("withdraw", "Withdraw the question");
+    }
+    if (questions.canRestrict(question) && questions.isRestricted(question)) {
+      actions.put("lift", "Lift the restriction");
+    } else if (questions.canRestrict(question)) {
+      actions.put("restrict", "Restrict this reply");
+    }
+    return new QuestionPage(
+        QuestionCard.of(questions, question),
+        CaseHeader.url(view),
+        view.isLimited() ? CaseHeader.url(view) : ReturnUrls.tab(view),
+        files(view, question),
+        questions.canReply(question),
+        view.caller().inBusinessUnit(),
+        held.stream().map(file -> new Question.Pick(file.token(), file.name(), true)).toList(),
+        actions);
+  }
+
+  private static List<Link> files(CaseView view, AgencyQuestion question) {
+    return Journal.of(view.history())
+        .active()
+        .filter(known -> question.replyFiles().contains(known.sequence()))
+        .map(KnownEntry::event)
+        .filter(event -> !event.textOf(AttachedFile.NAME).isEmpty())
+        .map(
+            event ->
+                Link.to(
+                    event.textOf(AttachedFile.NAME),
+                    CaseHeader.url(view)
+                        + Urls.of("files", event.attachedFile().orElseThrow().id())))
+        .toList();
+  }
+}
