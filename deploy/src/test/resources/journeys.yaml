@@ -42,7 +42,7 @@ answers:
   ^Which meeting: .*4pm.*|A new meeting
   ^Progress$: (Done|Complete).*
 choose: [I have told them today]
-press first: [Add a family or household member, Recommendations and actions, Record attendance]
+press first: [Add a family or household member, Recommendations and actions, Add the first action to .*, Record attendance]
 press otherwise: [Save and go back to the return, "Appoint .*", Save attendance, ".*: Ye.* Ze.*", Add a practitioner, "Remind: .*", Arrange a learning event, Name the family contact, Add recommendations and actions, Ye.* Ze.*]
 
 journeys:
