@@ -49,6 +49,7 @@ import org.candour.engine.assessment.TimeRequest;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -359,6 +360,18 @@ class ActionPagesTest {
     assertTrue(html.contains("/cases/AL-1/access#protections\""), html);
     assertTrue(html.contains("Allow these words"), html);
     assertTrue(html.contains("She fears him.</textarea>"), html);
+  }
+
+  @Test
+  void fold_away_the_box_for_a_new_recommendation_once_one_is_chosen() {
+    FormData chosen = FormData.empty().with("recommendation", "recommendation-1");
+    FormFlow flow = AddActionsForm.flow(planned(false), List::of, chosen);
+
+    assertThat(TestPageRenderer.html(flow.show(chosen)))
+        .contains("Add a new recommendation instead", "name=\"recommends\"");
+    assertThat(TestPageRenderer.html(flow.show(FormData.empty())))
+        .contains("name=\"recommends\"")
+        .doesNotContain("Add a new recommendation instead");
   }
 
   @Test
