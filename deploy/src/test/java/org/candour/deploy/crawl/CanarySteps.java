@@ -632,6 +632,29 @@ record CanarySteps(CanaryCase subject) {
         documents.findValue("comment"));
   }
 
+  /** Sends a draft to two agencies, after declining to once. Only the first comments. */
+  void checkFacts(String step, String document) {
+    attach(UNIT, step + "&document=" + document, Canary.FACT_CHECK_FILE);
+    String entries = subject.caseUrl() + "/reviews/review-1/documents/" + document + "/entries";
+    String sending =
+        "{'do': '%s', 'version': 1, 'agencies': ['%s'], 'closes': '2099-01-05', 'message': '%s'}";
+    String first = subject.id("agency of " + RESPONDENT);
+    subject.post(UNIT, entries, sending, "propose-fact-check", first, "$FACT_CHECK_REQUEST");
+    subject.post(UNIT, entries, "{'do': 'decline-fact-check', 'reason': '$FACT_CHECK_REFUSAL'}");
+    subject.post(UNIT, entries, sending, "send-fact-check", first, "$FACT_CHECK_MESSAGE");
+    subject.post(
+        UNIT,
+        entries,
+        sending,
+        "send-fact-check",
+        subject.id("agency of " + DRAFTER),
+        "Please check it.");
+    subject.post(
+        RESPONDENT,
+        entries,
+        "{'do': 'comment-on-draft', 'version': 1, 'text': '$FACT_CHECK_COMMENT'}");
+  }
+
   void editReport() {
     subject.post(
         UNIT,

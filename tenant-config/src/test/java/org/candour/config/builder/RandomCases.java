@@ -100,6 +100,20 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
     }
   }
 
+  /** Plays a case until a step is open. */
+  PlayedReview reach(Step step) {
+    Predicate<PlayedReview> reached =
+        state -> state.status(step.id()).state() == StepStatus.State.OPEN;
+    for (int attempt = 0; attempt < MAX_CASES; attempt++) {
+      PlayedReview played = refer(List.of(step), Optional.empty());
+      play(played, List.of(step), other -> true, step.id(), reached);
+      if (reached.test(played)) {
+        return played;
+      }
+    }
+    throw new AssertionError("No case reached " + step.id());
+  }
+
   /** Asserts that some case can have an outcome, and plays that case to its end. */
   void choose(Step step, String outcome) {
     Optional<Criterion> condition =
