@@ -187,7 +187,10 @@ class ReleasedOpenApiSpecTest {
   private static Stream<String> addedCodes(LocalDate release) {
     return added(release, "/enum: ")
         // A client only sends these, so a new one cannot surprise it.
-        .filter(part -> !part.contains("/parameters/") && !part.contains("/PublicReferralAction/"))
+        .filter(
+            part ->
+                Stream.of("/parameters/", "/PublicReferralAction/", "/ReviewDocumentEntry/")
+                    .noneMatch(part::contains))
         .map(part -> part.replaceFirst(".*/enum: ", ""));
   }
 
