@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
@@ -19,6 +20,14 @@ public final class FactCheckTasks {
   /** Returns the id of the document that one of these tasks is about. */
   public static String documentOf(Task task) {
     return task.step().substring(PREFIX.length());
+  }
+
+  /** Whether a task is to check the document that an entry sent, and is that agency's. */
+  public static boolean isAskedBy(Task task, CommentEvent.DraftSentToAgency sent) {
+    return task.kind() == Task.Kind.CHECK_FACTS
+        && task.review().equals(sent.review())
+        && documentOf(task).equals(sent.document())
+        && task.owner().agency().equals(Optional.of(sent.agency()));
   }
 
   static List<RequestedTask> of(FactChecks checks, ReviewDocument document, Framework framework) {

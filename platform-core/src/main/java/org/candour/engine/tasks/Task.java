@@ -95,13 +95,7 @@ public record Task(
      */
     public boolean isPersonalRequest() {
       return switch (this) {
-        case SIGN_OFF_REPORT,
-            CHANGE_REPORT,
-            WRITE_SECTION,
-            RELEASE,
-            COMMENT,
-            CHECK_FACTS,
-            ANSWER_REQUEST ->
+        case SIGN_OFF_REPORT, CHANGE_REPORT, WRITE_SECTION, RELEASE, COMMENT, ANSWER_REQUEST ->
             true;
         default -> false;
       };
@@ -111,7 +105,12 @@ public record Task(
      * Whether it is an agency's own answer, which the business unit and the scrutineer never owe.
      */
     public boolean isForAgency() {
-      return this == RETURN || this == REPLY || this == ANSWER_QUESTION || this == CHECK_FACTS;
+      return this == RETURN || this == REPLY || isFollowUp();
+    }
+
+    /** Whether an agency owes it by a date of its own, rather than by a step's deadline. */
+    public boolean isFollowUp() {
+      return this == ANSWER_QUESTION || this == CHECK_FACTS;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
@@ -24,6 +25,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.RequestedTask;
 import org.candour.engine.tasks.Task;
@@ -98,6 +100,10 @@ public record AssignmentNotifier(
                     task -> QuestionTasks.questionOf(task).equals(Optional.of(chased.question())))
                 .toList();
         enqueueTasks(owed, recipients, MailKind.REMINDED, Long.toString(entry.sequence()));
+      } else if (entry.event() instanceof CommentEvent.DraftSentToAgency sent) {
+        List<Task> owed =
+            continuing.stream().filter(task -> FactCheckTasks.isAskedBy(task, sent)).toList();
+        enqueueTasks(owed, recipients, MailKind.REMINDED, Long.toString(entry.sequence()));
       }
     }
   }
@@ -110,7 +116,7 @@ public record AssignmentNotifier(
             .map(RequestedTask::code)
             .collect(Collectors.toSet());
     for (RequestedTask request : new CaseTasks(caseFile(all), after).requested()) {
-      if (!announced.contains(request.code())) {
+      if (!announced.contains(request.code()) && !isEmailed(request.task(), context.now())) {
         mailEnqueuer()
             .enqueue(
                 recipients.of(request.task()),

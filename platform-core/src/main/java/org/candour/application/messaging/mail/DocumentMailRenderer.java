@@ -24,8 +24,8 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
       case SIGN_OFF_REPORT, CHANGE_REPORT -> REPORT + task.review();
       case RELEASE -> REPORT + "release#" + task.review();
       case WRITE_SECTION -> REPORT + "sections#";
-      case COMMENT, ANSWER_COMMENTS -> COMMENTS + request.cause().sequence();
-      case SEND_FACT_CHECK, CHECK_FACTS -> COMMENTS + "facts#" + request.cause().sequence();
+      case COMMENT, ANSWER_COMMENTS, SEND_FACT_CHECK -> COMMENTS + request.cause().sequence();
+
       case ANSWER_REQUEST -> ReviewerNotifier.outboxKey(request.cause().sequence());
       default -> throw new IllegalArgumentException("Not a task on a document: " + task.kind());
     };
@@ -51,7 +51,7 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
                   case WRITE_SECTION -> sections(tasks);
                   case RELEASE -> release(task);
                   case COMMENT, ANSWER_COMMENTS -> comments(task);
-                  case SEND_FACT_CHECK, CHECK_FACTS -> factCheck(task);
+                  case SEND_FACT_CHECK -> factCheck(task);
                   default -> report(task);
                 });
   }
@@ -129,26 +129,23 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
   }
 
   private MailItem factCheck(Task task) {
-    boolean asked = task.kind() == Task.Kind.CHECK_FACTS;
     return item(
         task.name(),
-        asked
-            ? "Please check what a draft for case "
-                + reference
-                + " says about your organisation. Reply by "
-                + MailDates.full(task.lastDay().orElseThrow())
-                + ", even if you have no comments. The draft is unpublished and confidential."
-            : "The author of a draft for case "
-                + reference
-                + " has asked you to send it to agencies, so that they can check its facts.",
-        MailItem.Link.to(
-            asked ? "Read the draft and comment" : "Send the draft, or decline",
-            "cases",
-            reference,
-            "reviews",
-            task.review(),
-            "documents",
-            FactCheckTasks.documentOf(task)));
+        "The author of a draft for case "
+            + reference
+            + " has asked you to send it to agencies, so that they can check its facts.",
+        factCheckLink("Send the draft, or decline", reference, task));
+  }
+
+  static MailItem.Link factCheckLink(String text, String reference, Task task) {
+    return MailItem.Link.to(
+        text,
+        "cases",
+        reference,
+        "reviews",
+        task.review(),
+        "documents",
+        FactCheckTasks.documentOf(task));
   }
 
   private ReviewType type(Task task) {

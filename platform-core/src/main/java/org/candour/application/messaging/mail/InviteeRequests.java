@@ -74,11 +74,11 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   }
 
   /**
-   * Whether the task is a current return or question of the invitee's agency, in a case that will
+   * Whether the task is a current return or follow-up of the invitee's agency, in a case that will
    * open for them.
    */
   boolean includes(String caseId, Task task) {
-    boolean requested = task.kind() == Task.Kind.RETURN || task.kind() == Task.Kind.ANSWER_QUESTION;
+    boolean requested = task.kind() == Task.Kind.RETURN || task.kind().isFollowUp();
     if (!requested || !task.isCurrent(context.now())) {
       return false;
     }

@@ -114,7 +114,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   private static boolean shows(VisibleCase visible, Task task) {
-    return QuestionTasks.questionOf(task).flatMap(visible.journal()::find).isPresent()
+    return task.kind() == Task.Kind.CHECK_FACTS
+        || QuestionTasks.questionOf(task).flatMap(visible.journal()::find).isPresent()
         || visible.assessment().step(task.review(), task.step()).isPresent();
   }
 
@@ -195,6 +196,10 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
               reference,
               "questions",
               question.get().toString()));
+    }
+    if (task.kind() == Task.Kind.CHECK_FACTS) {
+      String link = "Read the draft and comment for " + task.owner().name();
+      return text.task(task.name(), DocumentMailRenderer.factCheckLink(link, reference, task));
     }
     if (!task.kind().isForAgency() || review.type().isOfCase()) {
       return text.task(task.name(), MailItem.Link.to("Open the case", "cases", reference));

@@ -42,7 +42,7 @@ record DueReminders(
     Map<String, CaseAccessProjection> access) {
   private static final List<Task.Kind> REQUESTS =
       Stream.of(Task.Kind.values())
-          .filter(kind -> kind.isPersonalRequest() || kind == Task.Kind.ANSWER_QUESTION)
+          .filter(kind -> kind.isPersonalRequest() || kind.isFollowUp())
           .toList();
 
   private static final CaseAccessProjection NO_PARTIES =

@@ -84,7 +84,7 @@ final class ReminderRun {
         .forEach(new OverdueActionNotifier(context, batch)::notifyRecipients);
     remindOfLearning(people);
     unitDeadlines.forEach(this::remindInvitees);
-    visibleTo(businessUnit, due.requests()).forEach(this::remindInviteesOfQuestion);
+    visibleTo(businessUnit, due.requests()).forEach(this::remindInviteesOfFollowUp);
     batch.enqueue();
   }
 
@@ -223,9 +223,9 @@ final class ReminderRun {
     }
   }
 
-  private void remindInviteesOfQuestion(Due<OpenTaskItem> request) {
+  private void remindInviteesOfFollowUp(Due<OpenTaskItem> request) {
     Task task = request.item().task();
-    if (task.kind() == Task.Kind.ANSWER_QUESTION) {
+    if (task.kind().isFollowUp()) {
       String key = keyOf(request.reminder(), task.lastDay().orElseThrow().toString());
       new InvitationLinkIssuer(context).remind(request.caseId(), task, key, quietSince);
     }
