@@ -216,13 +216,13 @@ class ImportedActionsTest {
   @Test
   void adds_nothing_from_the_download_of_actions() throws Exception {
     String reference = caseWithPlan("Odile Farrowby");
-    pastReview("OLD 30");
+    pastReview("OLD 70");
     done(
         plan(
             """
-            OLD 30,Ask twice.,Paint the fence.,mkcc,1/3/2026,In progress
-            OLD 30,,Mend the gate.,All agencies,TBC,Not started
-            OLD 30,,Clear the gutter.,tvp,1/3/2026,Completed""",
+            OLD 70,Ask twice.,Paint the fence.,mkcc,1/3/2026,In progress
+            OLD 70,,Mend the gate.,All agencies,TBC,Not started
+            OLD 70,,Clear the gutter.,tvp,1/3/2026,Completed""",
             TRACK,
             ""));
     done(plan("No review,,Wash the van.,Schools,1/3/2026,Not started", TRACK, ""));
@@ -265,6 +265,35 @@ class ImportedActionsTest {
   }
 
   @Test
+  void adds_nothing_that_is_proposed_in_the_case() throws Exception {
+    String reference = refer("Anselm Drakeford").reference();
+    var action = agreed("Send the call log.", "tvp", LocalDate.of(2027, 3, 1));
+    demo.onCase(
+        UNIT,
+        reference,
+        new ProposalCommand.ProposeActions(
+            "review-1",
+            Optional.empty(),
+            Optional.of("Record bruising."),
+            List.of(action),
+            Optional.empty()));
+    String rows =
+        """
+        %1$s,Record bruising.,Send the call log.,tvp,1/3/2027,Not started
+        %1$s,Record bruising.,Buy body maps.,tvp,1/3/2027,Not started"""
+            .formatted(reference);
+
+    assertThat(done(plan(rows, TRACK, "")).preview().leftOut().toString())
+        .contains("as proposed action 1");
+
+    ActionPlan plan = demo.view(UNIT, reference).assessment().plan();
+    assertThat(plan.recommendations()).isEmpty();
+    assertThat(plan.actions())
+        .extracting(each -> each.description().displayText())
+        .containsExactly("Buy body maps.");
+  }
+
+  @Test
   void is_not_given_to_its_owner_again_if_the_case_has_gained_it_since() throws Exception {
     String reference = refer("Lucan Thistlewood").reference();
     String row = reference + ",Record bruising.,Send the call log.,tvp,1/3/2027,Not started";
@@ -291,7 +320,7 @@ class ImportedActionsTest {
   @Test
   void adds_no_review_from_the_review_log_or_the_list_of_cases() throws Exception {
     String reference = refer("Isolde Marchbanks").reference();
-    pastReview("OLD 31");
+    pastReview("OLD 71");
     var importer = importer(UNIT, HistoryContents.REVIEWS);
     TableFile log =
         read(casework.boardOverview().log(UNIT, Optional.empty()).orElseThrow().spreadsheet());
@@ -301,7 +330,7 @@ class ImportedActionsTest {
     TableFile cases = read(casework.lists().casesFile(UNIT, "", CaseListFilter.NONE, List.of()));
 
     assertThat(log.toString()).contains(reference);
-    assertThat(earlier.toString()).contains("OLD 31");
+    assertThat(earlier.toString()).contains("OLD 71");
     for (TableFile file : List.of(log, earlier)) {
       assertThat(importer.preview(file, ImportChoices.NONE).parsedRows()).isEmpty();
       assertThat(importer.preview(file, ImportChoices.NONE).leftOut().toString())
@@ -310,7 +339,7 @@ class ImportedActionsTest {
     assertThat(importer.preview(cases, ImportChoices.NONE).parsedRows()).isEmpty();
     TableFile extended =
         csv(
-            "Reference,Type,Received\n%s,child-rapid-review,14/1/2026\nOLD 32,child-rapid-review,14/1/2026"
+            "Reference,Type,Received\n%s,child-rapid-review,14/1/2026\nOLD 72,child-rapid-review,14/1/2026"
                 .formatted(reference));
     assertThat(importer.preview(extended, ImportChoices.NONE).parsedRows()).hasSize(1);
   }

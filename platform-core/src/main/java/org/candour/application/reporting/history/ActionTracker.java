@@ -180,21 +180,26 @@ record ActionTracker(CommandContext context, boolean proposes) {
       this.today = request.today();
       this.themes = request.data().history().themes(today);
       this.home = home;
-      this.existing = new CasePlanMatcher(home.assessment().plan());
+      this.existing = CasePlanMatcher.of(home.assessment(), home.journal().entries());
 
       this.owners = owners;
       this.conflicted = AccessRecord.of(Journal.of(home.journal().entries())).excluded().keySet();
       this.review = JournalWriter.newest(home.assessment()).map(ReviewStatus::review).orElse("");
     }
 
-    /** Returns a recommendation's id in the case; empty if it has since been withdrawn there. */
+    /** Returns a recommendation's id in the case; empty if it is only proposed or was withdrawn. */
     Optional<String> recommend(PastItem item) {
       if (item.tracked().isPresent()) {
         return item.tracked()
             .map(PastItem.Tracked::action)
             .filter(id -> home.assessment().plan().recommendation(id).isPresent());
       }
-      existing.recommendation(item.text()).ifPresent(id -> ids.put(item.id(), id));
+      Optional<String> inCase = existing.recommendation(item.text());
+      if (inCase.filter(existing::isProposed).isPresent()) {
+        return Optional.empty();
+      }
+      inCase.ifPresent(id -> ids.put(item.id(), id));
+
       if (!ids.containsKey(item.id())) {
         String id = "recommendation-" + nextNumber(Recommended.class);
         ids.put(item.id(), id);
@@ -222,7 +227,14 @@ record ActionTracker(CommandContext context, boolean proposes) {
       String agency = selected.agency().orElse(progress.agency());
       Optional<String> inCase =
           mayBeShared ? inCase(item, agency, recommendation) : Optional.empty();
+      if (inCase.filter(existing::isProposed).isPresent()) {
+        throw RollbackException.refused(
+            Reason.integrity(
+                    "actions", ImportRow.quote(item.text()) + " is already proposed in its case.")
+                .withRemedy("Start it there, or remove the proposal."));
+      }
       if (inCase.isPresent()) {
+
         ids.put(item.id(), inCase.get());
         return;
       }
@@ -287,7 +299,7 @@ record ActionTracker(CommandContext context, boolean proposes) {
     /** The case may have gained the same action since the item was imported. */
     private Optional<String> inCase(PastItem item, String agency, Optional<String> recommendation) {
       Optional<ActionPlan.Recommendation> answered =
-          recommendation.flatMap(existing.plan()::recommendation);
+          recommendation.flatMap(existing.agreed()::recommendation);
       return existing
           .action(
               new CasePlanMatcher.Wanted(

@@ -1,12 +1,38 @@
 package org.candour.application.reporting.history;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.imports.ImportColumn;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.PlanProposals;
 
-/** Finds what a case's plan already has, so that an import does not add it again. */
-record CasePlanMatcher(ActionPlan plan) {
+/**
+ * Finds what a case's plan already has, so that an import does not add it again.
+ *
+ * @param plan the agreed plan with the case's proposals
+ */
+record CasePlanMatcher(ActionPlan agreed, ActionPlan plan) {
+
+  static final CasePlanMatcher NONE = new CasePlanMatcher(ActionPlan.none(), ActionPlan.none());
+
+  static CasePlanMatcher of(Assessment assessment, List<JournalEntry> journal) {
+    return new CasePlanMatcher(
+        assessment.plan(), PlanProposals.in(journal).draft(assessment.plan()));
+  }
+
+  /** Whether a recommendation or action that was found is only proposed. */
+  boolean isProposed(String id) {
+    return agreed.action(id).isEmpty() && agreed.recommendation(id).isEmpty();
+  }
+
+  /** Returns the name of what was found, such as "proposed action 2". */
+  String name(String id) {
+    return (isProposed(id) ? "proposed " : "") + Sentence.ofId(id);
+  }
 
   /**
    * What identifies an imported action. A part that is not given is empty.

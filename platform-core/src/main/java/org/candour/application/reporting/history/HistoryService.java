@@ -35,7 +35,6 @@ import org.candour.application.records.copies.HistoryQuotations;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.LazyList;
 
 /**
@@ -90,8 +89,9 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
         caseId ->
             queries
-                .read(user, later -> later.load(caseId).assessment().plan())
-                .orElse(ActionPlan.none()),
+                .read(user, later -> later.load(caseId))
+                .map(loaded -> CasePlanMatcher.of(loaded.assessment(), loaded.journal().entries()))
+                .orElse(CasePlanMatcher.NONE),
         request.now());
   }
 

@@ -13,7 +13,6 @@ import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.ActionPlan;
 
 /**
  * A partnership's history as the target of an import.
@@ -32,7 +31,7 @@ record HistoryTarget(
     List<PastReview> stored,
     List<PastReview> holders,
     Set<String> cases,
-    Function<String, ActionPlan> plans,
+    Function<String, CasePlanMatcher> plans,
     Instant now)
     implements ImportTarget<HistoryChange> {
   static final String MONTH_FIRST = "month-first";

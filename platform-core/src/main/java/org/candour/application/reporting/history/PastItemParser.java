@@ -27,9 +27,7 @@ import org.candour.application.common.store.history.PastItem.Kind;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.history.PastItemMerger.Identity;
 import org.candour.domain.journal.ActionPlanEvent;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.summary.ActionSummary;
 
 /**
@@ -392,11 +390,8 @@ final class PastItemParser {
     return merger
         .review(review)
         .continuedIn()
-        .map(
-            live ->
-                plansByCase.computeIfAbsent(
-                    live.id(), id -> new CasePlanMatcher(target.plans().apply(id))))
-        .orElseGet(() -> new CasePlanMatcher(ActionPlan.none()));
+        .map(live -> plansByCase.computeIfAbsent(live.id(), target.plans()))
+        .orElse(CasePlanMatcher.NONE);
   }
 
   private Optional<String> actionInCase(HistoryCells cells, String review, String text) {
@@ -423,7 +418,7 @@ final class PastItemParser {
     return "Already in "
         + merger.review(review).continuedIn().orElseThrow().reference()
         + ", as "
-        + Sentence.ofId(id)
+        + planOf(review).name(id)
         + ". Make any changes there.";
   }
 
@@ -557,6 +552,14 @@ final class PastItemParser {
     if (given.text().isEmpty()) {
       return "";
     }
+    CasePlanMatcher plan = planOf(given.review());
+    Optional<String> inCase = plan.recommendation(given.text());
+    if (inCase.filter(plan::isProposed).isPresent()) {
+      cells
+          .row()
+          .note("Its recommendation is only proposed in the case, so the action answers none.");
+      return "";
+    }
     Identity identity =
         new Identity(Kind.RECOMMENDATION, given.number(), "", given.text(), "", "", cells.source());
     Optional<PastItem> repeated = merger.repeated(given.review(), identity).findFirst();
@@ -576,7 +579,6 @@ final class PastItemParser {
             PastItem.Progress.NONE,
             notes.isEmpty() ? old.notes() : notes,
             cells.source());
-    Optional<String> inCase = planOf(given.review()).recommendation(given.text());
     if (inCase.isPresent() && old.text().isEmpty()) {
       LiveCase live = merger.review(given.review()).continuedIn().orElseThrow();
       item = item.trackedAs(new PastItem.Tracked(live, inCase.get()));
