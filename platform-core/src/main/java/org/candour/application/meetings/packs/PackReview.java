@@ -1,6 +1,7 @@
 package org.candour.application.meetings.packs;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
@@ -10,6 +11,7 @@ import org.candour.application.cases.papers.DeclaredMeanings;
 import org.candour.application.cases.papers.PaperSubjects;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.LazyList;
@@ -155,8 +157,22 @@ final class PackReview {
     return new ReviewPartsBuilder(
             PackReviewSnapshot.of(
                 packed, review, partsHeading(), made, unsafeAddresses(view), subjects),
-            PackContent.filesInOrder(request, view.id(), packed.history()))
+            PackContent.filesInOrder(request, view.id(), packed.history()),
+            discussed())
         .all(genogram).stream().map(part -> part.under(item())).toList();
+  }
+
+  /** Returns the documents that the meeting signs off or receives. */
+  private List<ReviewDocument> discussed() {
+    List<ReviewDocument> documents = new ArrayList<>();
+    for (Step step : onAgenda.isPresent() ? decisions(review) : List.<Step>of()) {
+      ReviewDocument.of(review.type()).stream()
+          .filter(
+              each -> each.signOffs().contains(step) || each.undeclaredSignOffs().contains(step))
+          .forEach(documents::add);
+      ReviewDocument.receivedAt(review.type(), step).ifPresent(documents::add);
+    }
+    return documents;
   }
 
   private List<PackSummary> buildSummary() {

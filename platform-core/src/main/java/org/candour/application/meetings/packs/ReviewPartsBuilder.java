@@ -14,10 +14,14 @@ import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
@@ -37,8 +41,10 @@ import org.candour.proof.ByteString;
  * other answers, the genogram, the chronology and the files.
  *
  * @param files the case's files that the reader may see
+ * @param discussed the documents that the meeting signs off or receives, which come first
  */
-record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
+record ReviewPartsBuilder(
+    PackReviewSnapshot snapshot, List<FileView> files, List<ReviewDocument> discussed) {
   private static final String WITHHELD =
       "Part of this return is withheld, because the agency has restricted it.";
 
@@ -56,7 +62,11 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
         .flatMap(
             step ->
                 answered(step.id(), step.rule())
-                    .map(part -> sendsPack(step) ? part.usedAs(PackedPart.Use.LEFT_OUT) : part))
+                    .map(
+                        part ->
+                            sendsPack(step) || isNeedlessNotice(step)
+                                ? part.usedAs(PackedPart.Use.LEFT_OUT)
+                                : part))
         .forEach(parts::add);
     new ProposalsPart(snapshot).part().ifPresent(parts::add);
     parts.addAll(new ReplyParts(snapshot).all());
@@ -77,11 +87,35 @@ record ReviewPartsBuilder(PackReviewSnapshot snapshot, List<FileView> files) {
                     : part)
         .forEach(parts::add);
     parts.sort(
-        Comparator.comparing(PackedPart::kind)
+        Comparator.comparing((PackedPart part) -> !isDiscussed(part))
+            .thenComparing(PackedPart::kind)
             .thenComparing(
                 part -> part.kind() == PackedPart.Kind.RETURN ? agencyOf(part) : "",
                 NameComparator.UK));
     return parts;
+  }
+
+  private boolean isDiscussed(PackedPart part) {
+    return part.file()
+                .flatMap(file -> Journal.of(snapshot.view().history()).find(file.sequence()))
+                .map(KnownEntry::event)
+                .orElse(null)
+            instanceof FileEvent.FileAttached attached
+        && discussed.stream()
+            .map(ReviewDocument::id)
+            .anyMatch(id -> attached.document().filter(of -> of.id().equals(id)).isPresent());
+  }
+
+  /** A meeting about a document does not need the records of who was told what before it. */
+  private boolean isNeedlessNotice(Step step) {
+    return step instanceof Step.Obligation duty
+        && !duty.recipients().isEmpty()
+        && !(duty.owner() instanceof Owner.ByAgency)
+        && !discussed.isEmpty()
+        && !isMatter()
+        && discussed.stream()
+            .noneMatch(document -> document.type().precedes(document.step().id(), duty.id()))
+        && duty.questions().stream().noneMatch(PathwayQuestion::isDocument);
   }
 
   private static String agencyOf(PackedPart part) {
