@@ -86,7 +86,7 @@ class LearningPagesTest {
             "Earlier learning: 1 with the same theme",
             "Refusals of care",
             "Shared words: ",
-            "3 of 5 replied");
+            "3 of 4 replied, 1 more with no contact");
   }
 
   @Test

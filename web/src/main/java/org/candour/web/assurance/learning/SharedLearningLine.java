@@ -45,11 +45,17 @@ public record SharedLearningLine(
         .orElse("Learning bulletin, " + LondonTime.format(item.day()));
   }
 
-  /** Returns how many agencies have answered, such as "5 of 8 briefed". */
+  /**
+   * Returns how many agencies have answered, such as "5 of 8 briefed". Those that cannot answer,
+   * because they have no contact, are counted apart.
+   */
   static String progress(SharedLearning item) {
-    return item.agencies().stream().filter(agency -> !agency.awaited()).count()
+    long unreachable =
+        item.agencies().stream().filter(agency -> agency.awaited() && !agency.reachable()).count();
+    return (item.agencies().size() - item.awaited().size())
         + " of "
-        + item.agencies().size()
-        + (item.isAt(SharedLearning.Stage.PLANNED) ? " replied" : " briefed");
+        + (item.agencies().size() - unreachable)
+        + (item.isAt(SharedLearning.Stage.PLANNED) ? " replied" : " briefed")
+        + (unreachable == 0 ? "" : ", " + unreachable + " more with no contact");
   }
 }
