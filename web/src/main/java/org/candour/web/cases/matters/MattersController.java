@@ -16,9 +16,12 @@ import org.candour.application.cases.matters.MatterRegister;
 import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -47,8 +50,13 @@ public class MattersController extends AbstractPageController {
   @Inject MatterService matterService;
   @Inject PageClock clock;
 
-  /** View model of the form that opens a matter. */
-  public record OpeningView(String type, String action, String back, List<Question> questions) {}
+  /**
+   * View model of the form that opens a matter.
+   *
+   * @param startsClock whether a deadline is counted from its opening, so that the date matters
+   */
+  public record OpeningView(
+      String type, String action, String back, List<Question> questions, boolean startsClock) {}
 
   @GET
   public Response register(
@@ -112,7 +120,19 @@ public class MattersController extends AbstractPageController {
                 business(caller), Link.to(type.matter().orElseThrow().register(), back));
     List<Question> questions = Question.all(type.referral().askedQuestions(), form);
     return new FormPage(
-        "matters/open.vm", layout, new OpeningView(type.name(), back + "/open", back, questions));
+        "matters/open.vm",
+        layout,
+        new OpeningView(type.name(), back + "/open", back, questions, startsClock(type)));
+  }
+
+  private static boolean startsClock(ReviewType type) {
+    return type.steps().stream()
+        .flatMap(step -> step.limits().stream())
+        .map(TimeLimit::shape)
+        .filter(shape -> !(shape instanceof TimeLimitShape.Again))
+        .flatMap(shape -> shape.anchors().stream())
+        .flatMap(DeadlineAnchor::parts)
+        .anyMatch(DeadlineAnchor.Referral.class::isInstance);
   }
 
   /** Fills in the title and period of a report on a period. Any other form starts empty. */

@@ -67,5 +67,14 @@ class RegisterPageTest {
     assertThat(html)
         .contains("name=\"answer-title\"")
         .doesNotContain("name=\"agency\"", "name=\"fact-");
+    boolean hasDeadlineFromOpening =
+        fixture.type.steps().stream()
+            .flatMap(step -> step.limits().stream())
+            .anyMatch(limit -> limit.shape().toString().contains("Referral["));
+    if (fixture.type.audit().isPresent() || fixture.type.id().matches(".*(risk|course)")) {
+      assertThat(html).doesNotContain("When did it happen?", "procedure was not followed");
+    } else {
+      assertThat(html.contains("When did it happen?")).isEqualTo(hasDeadlineFromOpening);
+    }
   }
 }
