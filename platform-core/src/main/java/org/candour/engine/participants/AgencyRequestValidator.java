@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -80,7 +81,7 @@ public record AgencyRequestValidator(
    */
   private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus status) {
     boolean policySetsDate = status.due().stream().anyMatch(due -> due.calculation().isPresent());
-    if (policySetsDate && proposal.why().isEmpty() && !meetsNationalDate(agenciesAsked, status)) {
+    if (policySetsDate && proposal.why().isEmpty() && !meetsLaterDeadline(agenciesAsked, status)) {
       result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
     if (agenciesAsked.dueOn().get().isBefore(proposal.happened().day())) {
@@ -125,8 +126,11 @@ public record AgencyRequestValidator(
     }
   }
 
-  /** Bringing returns forward for a late referral needs no explanation. */
-  private boolean meetsNationalDate(AgenciesAsked asked, StepStatus status) {
+  /**
+   * An earlier date needs no reason if it leaves time to meet a national date, or to finish a case
+   * file audit.
+   */
+  private boolean meetsLaterDeadline(AgenciesAsked asked, StepStatus status) {
     LocalDate day = asked.dueOn().orElseThrow();
     boolean inTime =
         assessment
@@ -134,7 +138,13 @@ public record AgencyRequestValidator(
             .flatMap(review -> NationalDeadline.of(review, assessment))
             .filter(national -> !day.isAfter(national.due()))
             .isPresent();
-    return inTime
+    boolean inAudit =
+        assessment
+            .review(asked.review())
+            .flatMap(review -> review.type().audit())
+            .filter(AuditRules::hasSubjects)
+            .isPresent();
+    return (inTime || inAudit)
         && status.due().stream()
             .filter(due -> due.agency().map(asked.agencies()::contains).orElse(true))
             .flatMap(due -> due.calculation().stream())

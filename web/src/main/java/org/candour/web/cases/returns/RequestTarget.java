@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -123,11 +124,12 @@ record RequestTarget(
 
   /**
    * Returns whether the policy leaves the due date to be set case by case, or its own may be too
-   * late.
+   * late. A case file audit's is the deadline of the whole audit.
    */
   boolean takesDueDate() {
     if (dueDate().isPresent() || !timeAllowed().isEmpty()) {
-      return national.isPresent();
+      return national.isPresent()
+          || review.type().audit().filter(AuditRules::hasSubjects).isPresent();
     }
     return step.stream()
         .flatMap(status -> status.step().limits().stream())

@@ -19,6 +19,7 @@ public record ReturnRow(
     List<String> contacts,
     AgencyReturn.Status status,
     boolean moreTimeRequested,
+    boolean inAudit,
     String detail,
     String note,
     Actions actions) {
@@ -37,7 +38,12 @@ public record ReturnRow(
       String change,
       String reopen) {}
 
+  /** In an audit, "Outstanding" would read as a grade. */
   public String label() {
+    if (inAudit && !moreTimeRequested && status == AgencyReturn.Status.OUTSTANDING) {
+      return "Not yet received";
+    }
+
     return moreTimeRequested ? "More time requested" : status.label();
   }
 

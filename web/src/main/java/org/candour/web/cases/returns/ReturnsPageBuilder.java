@@ -269,6 +269,7 @@ public record ReturnsPageBuilder(
         respondents.containsKey(of.agency()) || canChange(of) ? contacts(people(of)) : List.of(),
         of.status(),
         asked.isPresent(),
+        of.review().type().audit().isPresent(),
         settled
             .map(entry -> (closure.isPresent() ? "Closed " : "") + brief(entry.happened().day()))
             .orElseGet(() -> due(of)),
