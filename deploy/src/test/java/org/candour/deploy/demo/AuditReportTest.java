@@ -167,7 +167,7 @@ class AuditReportTest {
             "2 of 3 self-assessments",
             "Not returned",
             "shape the service.|0|0|2|0|",
-            "changed 1 of them")
+            "We moderated 1 of the 2 self-assessments returned, which changed 1 grade. The others keep")
         .doesNotContain("Grades for each organisation");
     assertRefused(
         save(user("mk-together", "imran-qureshi"), SECTION_11, "summary", "Words."),

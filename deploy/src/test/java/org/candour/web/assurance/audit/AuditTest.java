@@ -2,11 +2,13 @@ package org.candour.web.assurance.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.agreed;
 import static org.candour.deploy.fixture.Commands.assertRefused;
 import static org.candour.deploy.fixture.Commands.doStep;
 import static org.candour.deploy.fixture.Commands.doStepFor;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Commands.erasure;
+import static org.candour.deploy.fixture.Commands.recommend;
 import static org.candour.deploy.fixture.Commands.requestReturns;
 import static org.candour.deploy.fixture.Values.choice;
 import static org.candour.deploy.fixture.Values.date;
@@ -610,6 +612,36 @@ class AuditTest {
     assertThat(view(MK_UNIT, second).audit().form("org-1", AuditSubject.SELF))
         .as("nothing counts until it is sent")
         .isEmpty();
+  }
+
+  @Test
+  void a_promise_reaches_the_report_once_every_form_is_in_and_is_offered_to_the_plan() {
+    String promise = "Train all staff by June.";
+    String audit = selfAssessment(Set.of("icb", "tvp"));
+    Given training =
+        new Given(
+            "training", Optional.of("Not met"), Optional.of("Half are."), Optional.of(promise));
+    done(execute(MK_UNIT, audit, evidenced("icb", AuditSubject.SELF, training)));
+    assertThat(casework.auditReports().paper(MK_UNIT, audit).orElseThrow().toString())
+        .contains("None was moderated")
+        .doesNotContain(promise);
+
+    Given met = given("training", "Fully met", "All are.");
+    AuditView all = done(execute(MK_UNIT, audit, evidenced("tvp", AuditSubject.SELF, met)));
+
+    assertThat(casework.auditReports().paper(MK_UNIT, audit).orElseThrow().toString())
+        .contains(promise)
+        .doesNotContain("Half are.");
+    assertThat(render("audit", all, AuditPage.of(all, "")).select("#promises a").eachAttr("href"))
+        .singleElement()
+        .asString()
+        .endsWith("/actions/add?organisation=icb&standard=training");
+
+    demo.onCase(MK_UNIT, audit, recommend("Train.", agreed(promise, "icb", TODAY.plusDays(9))));
+    AuditView planned = view(MK_UNIT, audit);
+    assertThat(render("audit", planned, AuditPage.of(planned, "")).select("#promises").text())
+        .contains("In the action plan")
+        .doesNotContain("Add to");
   }
 
   /** The suite sends 10 of the forms; {@code -Dcandour.audit.forms=300} sends them all. */

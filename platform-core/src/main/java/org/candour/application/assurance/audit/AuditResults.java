@@ -19,7 +19,7 @@ import org.candour.engine.validation.Journal;
 
 /**
  * An audit's grid, as its report prints it. The report has more readers than the grid, so it has no
- * subject's name, no concern and no agency's own words.
+ * subject's name, no concern, and none of an agency's own words but its promises.
  */
 record AuditResults(AuditView view, Journal journal) {
   String purpose() {
@@ -115,18 +115,11 @@ record AuditResults(AuditView view, Journal journal) {
         audit().gradedQuestions().stream()
             .flatMap(question -> view.replies(question).stream())
             .toList();
-    long changed =
-        replies.stream().filter(reply -> !reply.grade().equals(reply.own().answer())).count();
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Heading("Grades across all standards"));
     passages.add(
         new Passage.Note(
-            "Each organisation has one grade for each standard."
-                + (changed == 0
-                    ? ""
-                    : " These are the grades after moderation, which changed "
-                        + changed
-                        + " of them.")));
+            "Each organisation has one grade for each standard. " + moderation(replies)));
     passages.add(bars("Grades across all standards", replies));
     passages.add(new Passage.Heading("Grades for each standard"));
     passages.add(table("Standard", audit().gradedQuestions(), AuditQuestion::text, view::replies));
@@ -138,8 +131,44 @@ record AuditResults(AuditView view, Journal journal) {
               view.agencies().stream().filter(agency -> received(agency) > 0).toList(),
               AuditView.Party::name,
               agency -> replies.stream().filter(reply -> reply.agency().equals(agency)).toList()));
+      passages.addAll(promises());
     }
     return passages;
+  }
+
+  /** Says whose grades were moderated, because the rest are self-awarded. */
+  private String moderation(List<AuditView.Reply> replies) {
+    long moderated =
+        view.agencies().stream()
+            .filter(agency -> received(agency) > 0 && audit().moderation(agency.id()).isPresent())
+            .count();
+    if (moderated == 0) {
+      return "These are the organisations’ own grades. None was moderated.";
+    }
+    long changed =
+        replies.stream().filter(reply -> !reply.grade().equals(reply.own().answer())).count();
+    return "We moderated "
+        + moderated
+        + " of the "
+        + Plural.count(received(), "self-assessment")
+        + " returned, which changed "
+        + (changed == 0 ? "no grades" : Plural.count(changed, "grade"))
+        + (moderated < received() ? ". The others keep their own grades." : ".");
+  }
+
+  private List<Passage> promises() {
+    List<List<String>> rows =
+        view.promises().stream()
+            .map(each -> List.of(each.organisation().name(), each.standard().text(), each.text()))
+            .toList();
+    return rows.isEmpty()
+        ? List.of()
+        : List.of(
+            new Passage.Heading("Promised improvements"),
+            new Passage.Table(
+                "Promised improvements",
+                List.of("Organisation", "Standard", "What it will improve"),
+                rows));
   }
 
   private Passage bars(String name, List<AuditView.Reply> replies) {
@@ -198,7 +227,7 @@ record AuditResults(AuditView view, Journal journal) {
         SectionGap.advice(
             audit().rules().hasSubjects()
                 ? "Some forms have not been returned"
-                : "Each organisation’s grades are left out until every return has been received or closed."));
+                : "Each organisation’s grades and promises are left out until every return has been received or closed."));
   }
 
   /** An agency that has yet to answer must not see how another was graded. */

@@ -17,6 +17,8 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.engine.access.ReportAccess;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
@@ -150,6 +152,27 @@ public record AuditView(
       }
     }
     return replies;
+  }
+
+  /** Returns what the organisations have promised to improve, by organisation. */
+  public List<PromisedImprovement> promises() {
+    List<ActionStatus> actions =
+        PlanProposals.in(caseView.history()).draft(caseView.assessment().plan()).actions();
+    List<PromisedImprovement> promises = new ArrayList<>();
+    for (Party agency : agencies) {
+      Optional<Audit.Form> form = audit.form(agency.id(), AuditSubject.SELF);
+      for (AuditQuestion standard : audit.gradedQuestions()) {
+        String text = form.map(sent -> sent.to(standard).improvement()).orElse("");
+        if (!text.isEmpty()) {
+          boolean planned =
+              actions.stream()
+                  .filter(action -> action.agency().equals(agency.id()))
+                  .anyMatch(action -> action.description().displayText().equals(text));
+          promises.add(new PromisedImprovement(agency, standard, text, planned));
+        }
+      }
+    }
+    return promises;
   }
 
   /** Counts the answers to a graded question, in the order of the scale. */

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.audit.AuditView;
+import org.candour.application.assurance.audit.PromisedImprovement;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
@@ -32,6 +34,7 @@ public record AuditPage(
     boolean readsAll,
     boolean hasReport,
     AuditGrid grid,
+    List<Promise> promises,
     List<QuestionSummary> questions) {
 
   /**
@@ -40,6 +43,15 @@ public record AuditPage(
    * @param resend whether every form is in, but the return has been asked for again
    */
   public record OwnForms(String agency, boolean resend, List<AuditGrid.Cell> forms) {}
+
+  /**
+   * A promised improvement.
+   *
+   * @param addUrl the form that adds it to the action plan; empty if the reader cannot, or it is
+   *     there
+   */
+  public record Promise(
+      String organisation, String standard, String text, boolean planned, String addUrl) {}
 
   /** A question, with the count for each grade or a sentence about its answers. */
   public record QuestionSummary(
@@ -74,7 +86,23 @@ public record AuditPage(
         view.readsAll(),
         view.hasReport(),
         AuditGrid.of(view, gradeWanted),
+        view.promises().stream().map(promise -> promise(view, promise)).toList(),
         audit.questions().stream().map(question -> summary(view, question)).toList());
+  }
+
+  private static Promise promise(AuditView view, PromisedImprovement promise) {
+    return new Promise(
+        promise.organisation().name(),
+        promise.standard().text(),
+        promise.text(),
+        promise.planned(),
+        promise.planned() || !ActionView.canManagePlan(view.caseView())
+            ? ""
+            : CaseHeader.url(view.caseView())
+                + "/actions/add?organisation="
+                + Urls.encode(promise.organisation().id())
+                + "&standard="
+                + Urls.encode(promise.standard().id()));
   }
 
   private static String requestUrl(AuditView view) {

@@ -1,6 +1,7 @@
 package org.candour.web.reviews.actions;
 
 import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -58,15 +59,21 @@ public class ActionPlanController extends AbstractPageController {
             LondonTime.dayOf(now())));
   }
 
-  /** Shows the form, preselecting an existing recommendation if the query names one. */
+  /**
+   * Shows the form, starting from the recommendation or the audit's promise that the query names.
+   */
   @GET
   @Path("add")
-  public Response form(@QueryParam("recommendation") @Nullable String recommendation) {
+  public Response form(
+      @QueryParam("recommendation") @Nullable String recommendation,
+      @QueryParam("organisation") @DefaultValue("") String organisation,
+      @QueryParam("standard") @DefaultValue("") String standard) {
+    CaseView view = openToManage();
     FormData initial =
         recommendation == null
-            ? FormData.empty()
+            ? AddActionsForm.promised(view, organisation, standard)
             : FormData.empty().with(AddActionsForm.RECOMMENDATION.name(), recommendation);
-    return addFlow(openToManage(), initial).show(initial);
+    return addFlow(view, initial).show(initial);
   }
 
   @POST

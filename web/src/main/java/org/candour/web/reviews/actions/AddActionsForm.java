@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.ActionCommand;
@@ -15,6 +16,7 @@ import org.candour.application.common.command.ProposalCommand;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.audit.AuditSubject;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
@@ -103,6 +105,30 @@ final class AddActionsForm {
       flow.controls(slot.controls());
     }
     return flow.eachRefusal(reason -> atControl(reason, data));
+  }
+
+  /**
+   * Returns a form whose first action is what an organisation promised in an audit, if anything.
+   */
+  static FormData promised(CaseView view, String organisation, String standard) {
+    Slot first = SLOTS.get(0);
+    return AuditView.auditIn(view)
+        .flatMap(
+            audit ->
+                audit.gradedQuestions().stream()
+                    .filter(question -> question.id().equals(standard))
+                    .findFirst()
+                    .flatMap(
+                        question ->
+                            audit
+                                .form(organisation, AuditSubject.SELF)
+                                .map(form -> form.to(question).improvement())))
+        .map(
+            text ->
+                FormData.empty()
+                    .with(first.description().name(), text)
+                    .with(first.owner().name(), organisation))
+        .orElseGet(FormData::empty);
   }
 
   static ActionCommand.AgreeActions command(FormData data) {
