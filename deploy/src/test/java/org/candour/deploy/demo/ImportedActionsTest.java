@@ -249,6 +249,7 @@ class ImportedActionsTest {
             %1$s,Record bruising.,,SEND the call log,tvp,1/3/2027,Not started
             %1$s,Record bruising.,,,,,
             %1$s,Record bruising.,,Send the call log.,mkcc,1/3/2027,Not started
+                        %1$s,Record bruising.,1,Send the visit log.,icb,1/3/2027,Not started
             %1$s,Record bruising.,1,Buy body maps.,tvp,1/3/2027,Not started
             %1$s,Record bruising.,,4,tvp,1/3/2027,Not started"""
                 .formatted(reference, numberHeading));
@@ -261,7 +262,10 @@ class ImportedActionsTest {
         .isEqualTo(plan.actions())
         .extracting(action -> action.agency() + ": " + action.description().displayText())
         .containsExactly(
-            "tvp: Send the call log.", "mkcc: Send the call log.", "tvp: Buy body maps.");
+            "tvp: Send the call log.",
+            "mkcc: Send the call log.",
+            "icb: Send the visit log.",
+            "tvp: Buy body maps.");
   }
 
   @Test

@@ -307,7 +307,8 @@ record ActionTracker(CommandContext context, boolean proposes) {
                   item.text(),
                   agency,
                   PastItem.ownerIn(item.notes()),
-                  answered.map(made -> made.text().displayText()).orElse("")))
+                  answered.map(made -> made.text().displayText()).orElse(""),
+                  false))
           .filter(
               id ->
                   answered.isPresent()

@@ -39,8 +39,15 @@ record CasePlanMatcher(ActionPlan agreed, ActionPlan plan) {
    *
    * @param owner the words of an owner that is not one agency
    * @param recommendation the wording of the recommendation that it answers
+   * @param rewords whether it may be a slight rewording of the action with its number
    */
-  record Wanted(String number, String text, String agency, String owner, String recommendation) {}
+  record Wanted(
+      String number,
+      String text,
+      String agency,
+      String owner,
+      String recommendation,
+      boolean rewords) {}
 
   /** Returns the id of the recommendation with this wording. */
   Optional<String> recommendation(String text) {
@@ -52,7 +59,7 @@ record CasePlanMatcher(ActionPlan agreed, ActionPlan plan) {
 
   /**
    * Returns the id of the action with the same wording, owner and recommendation. One with the same
-   * number may have changed hands, or have been slightly reworded for the same recommendation.
+   * number may have changed hands or been slightly reworded, but not both.
    */
   Optional<String> action(Wanted wanted) {
     return plan.actions().stream()
@@ -66,9 +73,14 @@ record CasePlanMatcher(ActionPlan agreed, ActionPlan plan) {
     if (answersAnother(action, wanted)) {
       return false;
     }
-    return action.action().equals("action-" + wanted.number())
-        ? PastItemMerger.isSimilar(text, wanted.text())
-        : isSame(text, wanted.text()) && mayHaveOwner(action, wanted);
+    boolean sameNumber = action.action().equals("action-" + wanted.number());
+    if (isSame(text, wanted.text())) {
+      return sameNumber || mayHaveOwner(action, wanted);
+    }
+    return sameNumber
+        && wanted.rewords()
+        && PastItemMerger.isSimilar(text, wanted.text())
+        && (wanted.agency().isEmpty() || wanted.agency().equals(action.agency()));
   }
 
   private boolean answersAnother(ActionStatus action, Wanted wanted) {

@@ -264,8 +264,13 @@ final class PastItemParser {
     }
     List<String> texts = new ArrayList<>();
     List<String> inCase = new ArrayList<>();
-    for (String text : given) {
-      actionInCase(cells, review, text).ifPresentOrElse(inCase::add, () -> texts.add(text));
+    if (merger.review(review).continuedIn().isEmpty() || given.isEmpty()) {
+      texts.addAll(given);
+    } else {
+      String agency = ActionProgressParser.agency(cells);
+      for (String text : given) {
+        actionInCase(row, review, text, agency).ifPresentOrElse(inCase::add, () -> texts.add(text));
+      }
     }
     if (given.isEmpty()) {
       planOf(review).recommendation(recommendation.text()).ifPresent(inCase::add);
@@ -394,24 +399,17 @@ final class PastItemParser {
         .orElse(CasePlanMatcher.NONE);
   }
 
-  private Optional<String> actionInCase(HistoryCells cells, String review, String text) {
-    ImportRow row = cells.row();
-    String number = row.line(ACTION_NUMBER);
-    String recommendation = row.text(RECOMMENDATION);
-    CasePlanMatcher plan = planOf(review);
-    // The user is asked what an owner's words mean only if the answer matters.
-    return plan.action(new CasePlanMatcher.Wanted(number, text, "", "", recommendation))
-        .flatMap(
-            anyOwner ->
-                anyOwner.equals("action-" + number)
-                    ? Optional.of(anyOwner)
-                    : plan.action(
-                        new CasePlanMatcher.Wanted(
-                            number,
-                            text,
-                            ActionProgressParser.agency(cells),
-                            row.line(HistoryColumns.AGENCY),
-                            recommendation)));
+  private Optional<String> actionInCase(ImportRow row, String review, String text, String agency) {
+
+    return planOf(review)
+        .action(
+            new CasePlanMatcher.Wanted(
+                row.line(ACTION_NUMBER),
+                text,
+                agency,
+                row.line(HistoryColumns.AGENCY),
+                row.text(RECOMMENDATION),
+                !options.contains(HistoryTarget.KEEP)));
   }
 
   private String alreadyIn(String review, String id) {
