@@ -37,7 +37,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
 /** The page of one question, on which it is answered, chased or withdrawn. */
-@Path("p/{partnership}/cases/{reference}/questions/{place:  \\d{1,9}}")
+@Path("p/{partnership}/cases/{reference}/questions/{place: \\d{1,9}}")
 public class QuestionController extends AbstractPageController {
   /** About the most that an email can carry. */
   private static final int MAX_BYTES = 25 * 1024 * 1024;
