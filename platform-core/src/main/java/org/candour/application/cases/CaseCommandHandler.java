@@ -181,8 +181,14 @@ public record CaseCommandHandler(CommandContext context) {
     CaseUpdate update = new CaseUpdate(row.id(), all, entries, before, derived);
     CaseListeners.publish(context, update);
     boolean conflicted = conflictCarrier().afterChange(row, journal.entries(), derived);
-    return protectionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal())
-            || conflicted
+    boolean carried =
+        protectionCarrier().follow(row.id(), journal.entries(), derived.caseFile().journal());
+    List<JournalEvent> questions = new SearchQuestions(context, update).raised();
+    if (!questions.isEmpty()) {
+      return new CaseCommandHandler(context.forFollowUp())
+          .append(row, context.load(row.id()).journal(), questions);
+    }
+    return carried || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, derived.assessment(), head);
   }

@@ -1,8 +1,10 @@
 package org.candour.engine.assessment;
 
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -11,6 +13,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
@@ -152,6 +155,41 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
         .reduce((earlier, later) -> later);
   }
 
+  public boolean isNil() {
+    return status() == Status.NIL_RETURN;
+  }
+
+  public ReviewStepKey key() {
+    return new ReviewStepKey(review.review(), duty().id());
+  }
+
+  /**
+   * Whether it is a nil return about details that have since changed, which the agency has not
+   * answered a question about. A withdrawn question confirms nothing.
+   */
+  public boolean isUnconfirmed(Journal journal) {
+    if (!isNil()) {
+      return false;
+    }
+    long sent = submission(journal).map(KnownEntry::sequence).orElse(0L);
+    Set<Long> questions = new HashSet<>();
+    boolean unconfirmed = false;
+    for (KnownEntry known : journal.activeEntries(QuestionEvent.class).toList()) {
+      if (known.event() instanceof QuestionEvent.QuestionAsked asked
+          && known.sequence() > sent
+          && asked.cause() == QuestionEvent.Cause.CORRECTION
+          && asked.returnKey().equals(key())
+          && asked.agency().equals(agency)) {
+        questions.add(known.sequence());
+        unconfirmed = true;
+      } else if (known.event() instanceof QuestionEvent.QuestionReplied replied
+          && questions.contains(replied.question())) {
+        unconfirmed = false;
+      }
+    }
+    return unconfirmed;
+  }
+
   /** Returns the entry that closed it. */
   public Optional<KnownEntry> closure(Journal journal) {
     return entries(journal)
@@ -166,7 +204,7 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
   }
 
   private boolean isAbout(JournalEvent event) {
-    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), duty().id()));
+    Optional<ReviewStepKey> key = Optional.of(key());
     if (event instanceof FileEvent.FileAttached file) {
       return file.of().equals(key) && file.agency().equals(Optional.of(agency));
     }

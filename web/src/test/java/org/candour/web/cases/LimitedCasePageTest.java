@@ -124,7 +124,7 @@ class LimitedCasePageTest {
   }
 
   @Test
-  void tells_an_agency_that_has_replied_what_to_search_for_again() {
+  void tells_an_agency_that_its_reply_has_arrived() {
     CasePageFixture fixture = CasePageFixture.withStep("kent", "agency-summaries").advance();
     StepStatus step =
         fixture.view().assessment().step("review-1", "agency-summaries").orElseThrow();
@@ -140,7 +140,7 @@ class LimitedCasePageTest {
             CasePageFixture.answers(duty.questions(), 0, true)));
     fixture.declare(contact);
 
-    assertThat(render(fixture.seenBy(contact))).contains("search again");
+    assertThat(render(fixture.seenBy(contact))).contains("We have your agency’s reply");
   }
 
   @Test

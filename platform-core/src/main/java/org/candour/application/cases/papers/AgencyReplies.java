@@ -62,8 +62,7 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
   public String sentence() {
     int asked = replies.size();
     int replied = asked - missing().size();
-    long nil =
-        replies.stream().filter(reply -> reply.kind() == AgencyReply.Kind.NIL_RETURN).count();
+    long nil = replies.stream().filter(AgencyReply::isNil).count();
     String opening =
         "We asked " + Plural.count(asked, "agency", "agencies") + " for a return, and ";
     if (asked == 1) {
@@ -78,6 +77,22 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
         + (replied == asked ? all : some)
         + " replied"
         + (nil == 0 ? "." : ", including " + Plural.count(nil, "nil return") + ".");
+  }
+
+  /** Names the agencies whose nil returns cannot be relied on yet. */
+  public Optional<String> unconfirmedSentence() {
+    List<String> names =
+        replies.stream()
+            .filter(reply -> reply.kind() == AgencyReply.Kind.UNCONFIRMED_NIL_RETURN)
+            .map(AgencyReply::name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Plural.choose(names.size(), "The nil return from ", "The nil returns from ")
+                + Sentence.and(names)
+                + Plural.choose(names.size(), " is", " are")
+                + " unconfirmed, because the names or dates of birth to search for have since changed.");
   }
 
   /** Returns the agencies that sent nothing. */
@@ -130,7 +145,9 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
       return AgencyReply.Kind.NOTHING;
     }
     if (from.status() == AgencyReturn.Status.NIL_RETURN) {
-      return AgencyReply.Kind.NIL_RETURN;
+      return from.isUnconfirmed(journal)
+          ? AgencyReply.Kind.UNCONFIRMED_NIL_RETURN
+          : AgencyReply.Kind.NIL_RETURN;
     }
     // A return whose answers are all withheld looks like one that had none.
     RestrictedContent restricted = RestrictedContent.in(view.history());

@@ -26,7 +26,13 @@ public record AgencyReply(
     ANSWERS,
     ONLY_A_FILE,
     NIL_RETURN,
+    /** Who the review is about has changed, and the agency has yet to search again. */
+    UNCONFIRMED_NIL_RETURN,
     NOTHING
+  }
+
+  public boolean isNil() {
+    return kind == Kind.NIL_RETURN || kind == Kind.UNCONFIRMED_NIL_RETURN;
   }
 
   /** Returns the note for the margin, such as "Return, 14 Jan 2027" or "Asked 4 Jan 2027". */
@@ -34,7 +40,7 @@ public record AgencyReply(
     Optional<String> date = day.map(LondonTime::formatShort);
     return switch (kind) {
       case ANSWERS, ONLY_A_FILE -> "Return" + date.map(", "::concat).orElse("");
-      case NIL_RETURN -> date.orElse("");
+      case NIL_RETURN, UNCONFIRMED_NIL_RETURN -> date.orElse("");
       case NOTHING -> date.map("Asked "::concat).orElse("");
     };
   }
@@ -48,6 +54,7 @@ public record AgencyReply(
           response.isEmpty() || response.equalsIgnoreCase(AgencyReturn.Status.NIL_RETURN.label())
               ? "Sent a nil return."
               : "Replied “" + response + "”.";
+      case UNCONFIRMED_NIL_RETURN -> "Sent a nil return, which is unconfirmed.";
       case NOTHING -> "No return had been received by " + LondonTime.format(by) + ".";
     };
   }

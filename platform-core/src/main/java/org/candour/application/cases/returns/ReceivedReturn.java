@@ -181,7 +181,13 @@ public record ReceivedReturn(
 
   /** Returns the type of return that the agency chose; empty if the policy lists none. */
   public String response() {
-    return of.duty().answers().isEmpty() ? "" : of.step().byAgency().getOrDefault(of.agency(), "");
+    String chosen =
+        of.duty().answers().isEmpty() ? "" : of.step().byAgency().getOrDefault(of.agency(), "");
+    return isUnconfirmed() ? chosen + " (unconfirmed)" : chosen;
+  }
+
+  public boolean isUnconfirmed() {
+    return of.isUnconfirmed(Journal.of(view.history()));
   }
 
   /** Whether the policy keeps the whole return from the user. */

@@ -158,13 +158,13 @@ record PackSummary(
   private List<Passage> returns(AgencyReplies kind, Map<String, Integer> pages) {
     Optional<Integer> page =
         kind.replies().stream()
-            .filter(reply -> reply.kind() != AgencyReply.Kind.NIL_RETURN)
+            .filter(reply -> !reply.isNil())
             .flatMap(reply -> partOf(reply).stream())
             .map(part -> pages.get(part.key()))
             .filter(Objects::nonNull)
             .min(Comparator.naturalOrder());
     List<Passage> passages = new ArrayList<>();
-    Optional<String> nil = names(kind, reply -> reply.kind() == AgencyReply.Kind.NIL_RETURN);
+    Optional<String> nil = names(kind, AgencyReply::isNil);
     if (nil.isEmpty()) {
       String where = page.map(first -> " (page " + first + ")").orElse("");
       passages.add(new Passage.Words(kind.sentence().replaceFirst("\\.$", where + ".")));
@@ -178,6 +178,7 @@ record PackSummary(
             names ->
                 passages.add(
                     new Passage.Words("Withdrawn after the pack was created: " + names + ".")));
+    kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
     kind.missingSentence(LondonTime.dayOf(made)).map(Passage.Urgent::new).ifPresent(passages::add);
     return passages;
   }

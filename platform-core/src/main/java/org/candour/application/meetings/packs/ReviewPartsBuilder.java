@@ -27,6 +27,7 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.protections.RestrictedContent;
@@ -438,7 +439,8 @@ record ReviewPartsBuilder(
     }
 
     if (isNilReturn(source)) {
-      return "Nil return from " + agency.get();
+      return (isUnconfirmed(source) ? "Unconfirmed nil return from " : "Nil return from ")
+          + agency.get();
     }
     return isReturn(source) ? "Return from " + agency.get() : agency.get() + ": " + name;
   }
@@ -449,6 +451,18 @@ record ReviewPartsBuilder(
 
   private boolean isReturn(Step step) {
     return !step.questions().isEmpty() && snapshot.review().type().asksForReturn(step);
+  }
+
+  private boolean isUnconfirmed(PaperSource source) {
+    Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
+    return snapshot
+        .review()
+        .step(source.step())
+        .flatMap(
+            step ->
+                source.agency().map(agency -> new AgencyReturn(snapshot.review(), step, agency)))
+        .filter(sent -> sent.isUnconfirmed(journal))
+        .isPresent();
   }
 
   private boolean isNilReturn(PaperSource source) {

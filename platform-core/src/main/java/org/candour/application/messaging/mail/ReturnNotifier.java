@@ -1,24 +1,20 @@
 package org.candour.application.messaging.mail;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.IdentityChange;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
-import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.AccessEvent;
-import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReturnEvent;
-import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
@@ -27,7 +23,6 @@ import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
@@ -39,8 +34,7 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Emails about changes to a request for a return: proposals and conflicts of interest to the
- * business unit, its answers to the proposer, a receipt for a return that it uploads, and a
- * corrected name or date of birth to the agencies that were asked.
+ * business unit, its answers to the proposer, and a receipt for a return that it uploads.
  */
 public final class ReturnNotifier {
   private static final String KEY_PREFIX = "return-change#";
@@ -115,12 +109,9 @@ public final class ReturnNotifier {
     if (event instanceof ReturnEvent.ReturnUploaded uploaded && context.caller().inBusinessUnit()) {
       return peopleOf(List.of(uploaded.agency()), context, update);
     }
-    boolean changesFacts =
-        event instanceof CorrectionEvent.Corrected
-            || event instanceof ReviewEvent.FactsRecorded
-            || event instanceof FamilyEvent.FamilyMemberChanged
-            || event instanceof FamilyEvent.SubjectRecorded;
-    return changesFacts ? searchedWithWrongDetails(context, update, entry) : Stream.empty();
+    return IdentityChange.changesFacts(event)
+        ? searchedWithWrongDetails(context, update, entry)
+        : Stream.empty();
   }
 
   /** Those whose task a proposal is, or the whole business unit if none of them can open it. */
@@ -142,7 +133,8 @@ public final class ReturnNotifier {
 
   /**
    * The people of every agency that was asked, if this entry added a subject or changed the names
-   * or date of birth of one.
+   * or date of birth of one while an earlier release is serving. At any other time, they are asked
+   * a question.
    */
   private static Stream<PersonId> searchedWithWrongDetails(
       CommandContext context, UpdatedCase update, JournalEntry entry) {
@@ -152,7 +144,10 @@ public final class ReturnNotifier {
             .map(AgencyReturn::agency)
             .distinct()
             .toList();
-    if (asked.isEmpty() || !replacesIdentity(context, update, entry.sequence())) {
+    if (asked.isEmpty()
+        || !RollingUpgrade.refuses(QuestionEvent.QuestionAsked.class, context.tx())
+        || IdentityChange.madeBy(entry, context.data(), update.caseId(), update.journal())
+            .isEmpty()) {
       return Stream.empty();
     }
     return peopleOf(asked, context, update);
@@ -168,31 +163,6 @@ public final class ReturnNotifier {
         .filter(person -> authority.partnershipWidePost(person).isEmpty())
         .filter(person -> asked.stream().anyMatch(agency -> authority.represents(person, agency)))
         .filter(access.admittedForAgency());
-  }
-
-  private static boolean replacesIdentity(
-      CommandContext context, UpdatedCase update, long sequence) {
-    Map<String, Facts> before = subjectsAt(context, update, sequence - 1);
-    return subjectsAt(context, update, sequence).entrySet().stream()
-        .anyMatch(
-            subject -> {
-              Facts earlier = before.get(subject.getKey());
-              return earlier == null
-                  || differs(CaseSubject.of(earlier), CaseSubject.of(subject.getValue()));
-            });
-  }
-
-  private static boolean differs(CaseSubject before, CaseSubject after) {
-    return (!before.names().isEmpty()
-            && !Set.copyOf(before.names()).equals(Set.copyOf(after.names())))
-        || (before.born().isPresent() && !before.born().equals(after.born()));
-  }
-
-  private static Map<String, Facts> subjectsAt(
-      CommandContext context, UpdatedCase update, long sequence) {
-    CaseFile then =
-        context.data().asCaseFile(update.caseId(), update.journal().subList(0, (int) sequence));
-    return new CaseJournalIndex(Instant.MAX, then).facts().bySubject();
   }
 
   private static Optional<ContactConflict> conflictOf(

@@ -31,6 +31,7 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
                 reply.name(), true, String.join("\n", note).strip(), body(reply, written)));
       }
       passages.add(new Passage.Note(kind.sentence()));
+      kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
       passages.add(new Passage.Labelled(rows));
     }
     List<Passage.Labelled.Row> others = new ArrayList<>();
@@ -61,7 +62,7 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
     if (!text.isEmpty() && written.add(reply.agency())) {
       body.addAll(ReportText.markdown(text).passages());
     }
-    if (body.isEmpty() || reply.kind() == AgencyReply.Kind.NIL_RETURN) {
+    if (body.isEmpty() || reply.isNil()) {
       body.add(0, new Passage.Words(sentence));
     }
     return body;

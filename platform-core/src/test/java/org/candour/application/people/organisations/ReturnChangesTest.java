@@ -21,18 +21,14 @@ import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.CorrectionCommand;
-import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
-import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.partnerships.PartnershipService;
 import org.candour.domain.body.appointment.HoldsPost;
-import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -352,69 +348,5 @@ class ReturnChangesTest {
                     new ReturnChangeCommand.CloseReturn(
                         REVIEW, STEP, asked.school(), "Too late."))))
         .containsExactly("agency");
-  }
-
-  @Test
-  void agencies_are_told_to_search_again_when_a_name_is_replaced_but_not_when_it_is_added(
-      TestStore db) {
-    Asked asked = Asked.on(db);
-    CaseView named =
-        asked
-            .unit()
-            .onCase(
-                asked.reference(),
-                new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Robin Ash"))));
-    assertThat(asked.unit().mails()).isEmpty();
-
-    asked
-        .unit()
-        .onCase(
-            asked.reference(),
-            new CorrectionCommand.Correct(
-                named.history().size(), "name", new Value.Text("Robin Nash")));
-
-    asked.assertMailed("jo@school.example", "Action needed: Search your records again");
-  }
-
-  @Test
-  void agencies_are_told_to_search_again_when_a_subject_is_added_or_renamed(TestStore db) {
-    Asked asked = Asked.on(db);
-
-    asked
-        .unit()
-        .onCase(
-            asked.reference(),
-            new FamilyCommand.AddRelative(Map.of("name", new Value.Text("Oscar Ash"))));
-    assertThat(asked.unit().mails()).as("a relative").isEmpty();
-
-    asked
-        .unit()
-        .onCase(
-            asked.reference(),
-            new FamilyCommand.RecordSubject("relative-1", Map.of("child", new Value.YesNo(true))));
-    assertThat(asked.unit().mails())
-        .singleElement()
-        .asString()
-        .contains("jo@school.example", "We have added a person")
-        .doesNotContain("Oscar");
-
-    asked
-        .unit()
-        .onCase(
-            asked.reference(),
-            new FamilyCommand.RecordSubject("relative-1", Map.of("died", new Value.YesNo(true))));
-    assertThat(asked.unit().mails()).as("a change of harm").isEmpty();
-
-    asked
-        .unit()
-        .onCase(
-            asked.reference(),
-            new FamilyCommand.ChangeFamilyMember(
-                "relative-1", Map.of("name", new Value.Text("Oscar Nash"))));
-    assertThat(asked.unit().mails())
-        .singleElement()
-        .asString()
-        .contains("We have corrected the name")
-        .doesNotContain("Oscar");
   }
 }

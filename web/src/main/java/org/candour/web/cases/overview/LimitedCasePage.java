@@ -45,7 +45,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param tasks their tasks other than the requests
  * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
- * @param replied whether their agency has sent a return, and so may be asked to search again
+ * @param replied whether their agency has sent a return
  * @param actions their agency's actions, other than those that are their tasks
  * @param colleagues the URL for giving a colleague access; empty if they may not
  */

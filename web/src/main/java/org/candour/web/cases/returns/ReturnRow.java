@@ -20,6 +20,7 @@ public record ReturnRow(
     AgencyReturn.Status status,
     boolean moreTimeRequested,
     boolean inAudit,
+    boolean unconfirmed,
     String detail,
     String note,
     Actions actions) {
@@ -44,11 +45,14 @@ public record ReturnRow(
       return "Not yet received";
     }
 
+    if (unconfirmed) {
+      return "Unconfirmed nil return";
+    }
     return moreTimeRequested ? "More time requested" : status.label();
   }
 
   public String colour() {
-    if (moreTimeRequested) {
+    if (moreTimeRequested || unconfirmed) {
       return "yellow";
     }
     return switch (status) {

@@ -197,7 +197,7 @@ public record ReturnsPageBuilder(
     List<String> parts = new ArrayList<>(List.of(brief(sent.entry().happened().day())));
     int events = sent.answers().stream().mapToInt(answer -> answer.events().size()).sum();
     if (sent.of().status() == AgencyReturn.Status.NIL_RETURN) {
-      parts.add("nil return");
+      parts.add(sent.isUnconfirmed() ? "unconfirmed nil return" : "nil return");
     }
     if (events > 0) {
       parts.add(Plural.count(events, "event"));
@@ -270,6 +270,7 @@ public record ReturnsPageBuilder(
         of.status(),
         asked.isPresent(),
         of.review().type().audit().isPresent(),
+        of.isUnconfirmed(journal()),
         settled
             .map(entry -> (closure.isPresent() ? "Closed " : "") + brief(entry.happened().day()))
             .orElseGet(() -> due(of)),
