@@ -21,7 +21,9 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Replacement;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Guards;
+import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ReviewTypeFixture;
@@ -89,7 +91,22 @@ public final class PathwayFixtures {
     return withChronologyColumns(Map.of(Chronology.KEY_EVENT, "Key event"));
   }
 
-  /** The same, with these columns after the date and event. */
+  /** The rapid review, with a decision that the director makes or defers. */
+  public static ReviewType withDeferral() {
+    DecisionOption defer =
+        RecordCopy.with(
+            DecisionFixtures.option("defer"),
+            "effect",
+            RecordCopy.with(OutcomeEffect.none(), "reopens", Set.of("scope")));
+    return adding(
+        RecordCopy.with(
+            DecisionFixtures.decision(
+                "scope", "Scope", rule("NS-I-09", "The director sets the scope."), DIRECTOR),
+            "options",
+            List.of(DecisionFixtures.option("agreed"), defer)));
+  }
+
+  /** The rapid review, with returns whose chronology has these columns after the date and event. */
   public static ReviewType withChronologyColumns(Map<String, String> columns) {
 
     Step returns =

@@ -43,7 +43,7 @@ public sealed interface QuestionEvent extends JournalEvent {
       Cause cause,
       Map<String, Value> answers)
       implements QuestionEvent {
-    /** The answer key for the question. A deferral or a correction may leave it out. */
+    /** The answer key for the question. A correction may leave it out. */
     public static final String TEXT = "agency-question-text";
 
     public QuestionAsked {

@@ -140,10 +140,7 @@ public record AgencyQuestion(
 
   private Optional<String> standardText() {
     return switch (cause()) {
-      case PERSON -> Optional.empty();
-      case DEFERRAL ->
-          Optional.of(
-              "The decision has been deferred. Do you have anything to add to your return?");
+      case PERSON, DEFERRAL -> Optional.empty();
       case CORRECTION ->
           Optional.of(
               "A name or date of birth has been corrected since your nil return. Please search your records again. Do you hold any information?");

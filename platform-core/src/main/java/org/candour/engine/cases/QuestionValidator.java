@@ -49,7 +49,7 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
       result.addViolation(Reason.input("dueOn", "Enter today’s date or a later one."));
     }
     result.addViolation(
-        byPerson
+        asked.cause() != QuestionEvent.Cause.CORRECTION
             ? NarrativeCheck.required(asked.answers(), QuestionAsked.TEXT, "Enter your question.")
             : NarrativeCheck.optional(asked.answers(), QuestionAsked.TEXT));
   }

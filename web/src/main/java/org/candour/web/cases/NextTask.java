@@ -38,7 +38,7 @@ public class NextTask {
       Optional<CaseTaskList> known,
       Supplier<Optional<CaseTaskList>> tasks,
       Supplier<Response> form) {
-    List<Row> before = known.or(tasks).map(CaseTaskList::rows).orElse(List.of());
+    Optional<CaseTaskList> before = known.or(tasks).filter(list -> !list.rows().isEmpty());
     Response response = form.get();
     Optional<FlashMessage> confirmation =
         Optional.ofNullable(response.getLocation())
@@ -51,11 +51,23 @@ public class NextTask {
     // An agency that has nothing to tell may lose the case by saying so.
     return tasks
         .get()
-        .map(after -> hasLostOne(before, after) ? redirectToFirst(after, message) : response)
+        .map(after -> onward(before.get(), after, message).orElse(response))
         .orElseGet(
             () ->
                 PageResponses.redirectTo(
                     Urls.of("p", user.partnership().value(), "work"), message));
+  }
+
+  /** A deferral leads to the form that asks agencies for what the decision lacked. */
+  private static Optional<Response> onward(
+      CaseTaskList before, CaseTaskList after, FlashMessage message) {
+    return DeferralFollowUp.urlIfNew(before.view(), after.view())
+        .map(url -> PageResponses.redirectTo(url, message))
+        .or(
+            () ->
+                hasLostOne(before.rows(), after)
+                    ? Optional.of(redirectToFirst(after, message))
+                    : Optional.empty());
   }
 
   private static boolean hasLostOne(List<Row> before, CaseTaskList after) {

@@ -3,6 +3,8 @@ package org.candour.web.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.PageEvents.stepDone;
 
+import org.candour.web.DeferringPolicy;
+import org.candour.domain.framework.Framework;
 import java.net.URI;
 import java.time.LocalDate;
 import java.util.List;
@@ -97,7 +99,18 @@ class NextTaskTest {
   }
 
   @Test
-  void that_ends_the_users_access_home_confirms_it() {
+void that_defers_a_decision_agencies_can_be_asked_for_more() {
+  Framework policy = DeferringPolicy.read();
+  CasePageFixture deferred = CasePageFixture.of(policy, policy.pathway("local").orElseThrow()).orElseThrow().with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")));
+  tasks = Optional.of(CaseTaskList.of(deferred.view()));
+  deferred.decide("decide", "defer");
+  Optional<CaseTaskList> after = Optional.of(CaseTaskList.of(deferred.view()));
+
+  assertThat(leaving(after, FlashMessage.RECORDED).getPath()).endsWith("/questions");
+  assertThat(leaving(after, FlashMessage.RECORDED)).as("the next form").hasPath("/own-page");
+}
+
+@Test void that_ends_the_users_access_home_confirms_it() {
     assertThat(leaving(Optional.empty(), FlashMessage.RETURN_SENT)).hasPath("/p/kent/work");
   }
 

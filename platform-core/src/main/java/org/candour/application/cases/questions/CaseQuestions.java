@@ -14,9 +14,11 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.DeferralEntries;
 import org.candour.engine.assessment.QuestionAskers;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * The questions of a case that one user may see, and what they may do about them.
@@ -36,7 +38,8 @@ public record CaseQuestions(
             && !view.caller().closed()
             && QuestionAskers.include(person, opened.caseFile(), opened.assessment());
     Map<String, ReviewStepKey> askable = new TreeMap<>();
-    if (manages && !AgencyQuestion.hasEnded(opened.assessment())) {
+    if ((manages || ownDeferral(view).isPresent())
+        && !AgencyQuestion.hasEnded(opened.assessment())) {
       Predicate<ReviewStepKey> readable =
           AccessEngine.visibility(opened.caseFile(), opened.assessment(), person).readsReturns();
       // The reply joins the last return that the agency has sent, or else the last that it owes.
@@ -49,6 +52,26 @@ public record CaseQuestions(
     List<AgencyQuestion> visible =
         AgencyQuestion.in(Journal.of(view.history()), opened.assessment());
     return new CaseQuestions(view, visible, manages, askable);
+  }
+
+  /**
+   * Returns the deferral that the user recorded, until the decision is made. It lets them ask
+   * agencies for what the decision lacked, whatever their role.
+   */
+  public static Optional<KnownEntry> ownDeferral(CaseView view) {
+    return view.toDeclare().isEmpty() && !view.caller().closed()
+        ? DeferralEntries.pendingBy(
+            view.caller().user().person(), Journal.of(view.history()), view.assessment())
+        : Optional.empty();
+  }
+
+  public boolean followsDeferral() {
+    return ownDeferral(view).isPresent();
+  }
+
+  /** Whether the user is one who asks questions, even if there is no agency to ask. */
+  public boolean isAsker() {
+    return manages || followsDeferral();
   }
 
   private static ReviewStepKey keyOf(AgencyReturn asked) {

@@ -75,7 +75,7 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
   }
 
   private List<JournalEvent> asked(QuestionCommand.AskQuestion ask, CaseQuestions questions) {
-    if (!questions.manages()) {
+    if (!questions.isAsker()) {
       throw RollbackException.refused(QuestionAskers.ONLY);
     }
     if (AgencyQuestion.hasEnded(opened.assessment())) {
@@ -88,6 +88,8 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
     }
     refuseProtectedWords(ask.text());
     Map<String, Value> answers = Map.of(QuestionAsked.TEXT, text(ask.text()));
+    QuestionEvent.Cause cause =
+        questions.followsDeferral() ? QuestionEvent.Cause.DEFERRAL : QuestionEvent.Cause.PERSON;
     return questions.askable().entrySet().stream()
         .filter(agency -> ask.agencies().contains(agency.getKey()))
         .<JournalEvent>map(
@@ -97,7 +99,7 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
                     agency.getValue().step(),
                     agency.getKey(),
                     ask.dueOn(),
-                    QuestionEvent.Cause.PERSON,
+                    cause,
                     answers))
         .toList();
   }

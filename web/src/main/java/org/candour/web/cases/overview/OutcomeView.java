@@ -13,6 +13,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.reports.SendingRule;
+import org.candour.web.cases.DeferralFollowUp;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.MeetingUrls;
@@ -35,17 +36,21 @@ public record OutcomeView(String decision, String outcome, List<String> details,
                 ReviewOutcome.mainDecisions(review.type()).stream()
                     .flatMap(decision -> Deferrals.of(decision, review, view).stream())
                     .findFirst()
-                    .map(deferrals -> undecided(deferrals, review, base)));
+                    .map(deferrals -> undecided(deferrals, review, view, base)));
   }
 
-  private static OutcomeView undecided(Deferrals deferrals, ReviewStatus review, String base) {
+  private static OutcomeView undecided(
+      Deferrals deferrals, ReviewStatus review, CaseView view, String base) {
+    List<Link> links = new ArrayList<>();
+    links.add(
+        Link.to("Read why it was deferred", HistoryItem.url(base, deferrals.latest().sequence())));
+    DeferralFollowUp.url(view)
+        .ifPresent(url -> links.add(Link.to("Ask agencies for more information", url)));
     return new OutcomeView(
         deferrals.decision().name(),
         review.ended().isPresent() ? "Not decided" : "Not decided yet",
         List.of(deferrals.sentence()),
-        List.of(
-            Link.to(
-                "Read why it was deferred", HistoryItem.url(base, deferrals.latest().sequence()))));
+        links);
   }
 
   static OutcomeView of(ReviewOutcome outcome, ReviewStatus review, CaseView view, String base) {

@@ -42,8 +42,12 @@ public class AskQuestionController extends AbstractPageController {
 
   @Inject QuestionService service;
 
-  /** View model of the form, which has no agencies if none can be asked. */
-  public record View(String action, String back, List<Question.Pick> agencies) {}
+  /**
+   * View model of the form, which has no agencies if none can be asked.
+   *
+   * @param deferred whether the user has deferred a decision, which is still awaited
+   */
+  public record View(String action, String back, boolean deferred, List<Question.Pick> agencies) {}
 
   @GET
   public Response form(@QueryParam("agency") @DefaultValue("") String selected) {
@@ -73,14 +77,17 @@ public class AskQuestionController extends AbstractPageController {
   }
 
   private FormFlow flow(CaseQuestions questions) {
-    require(questions.manages());
+    require(questions.isAsker());
     CaseView view = questions.view();
     return FormFlow.of(
             "questions/ask.vm",
             CaseHeader.subpage(view, "Ask an agency a question"),
             form ->
                 new View(
-                    ReturnUrls.ask(view), ReturnUrls.tab(view), agencies(questions, form.data())))
+                    ReturnUrls.ask(view),
+                    ReturnUrls.tab(view),
+                    questions.followsDeferral(),
+                    agencies(questions, form.data())))
         .controls(AGENCIES, TEXT, DUE);
   }
 

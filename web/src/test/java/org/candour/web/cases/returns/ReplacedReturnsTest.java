@@ -19,47 +19,12 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
+import org.candour.web.DeferringPolicy;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
 
 class ReplacedReturnsTest {
-  private static final String DEFERRING =
-      """
-      partnership: northshire
-      name: Northshire
-      version: 1
-      in force from: 2026-01-01
-      changes: First version.
-      documents: { Handbook: Northshire Handbook }
-      calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
-      tags: { business-unit: the business unit }
-      agencies: { icb: { name: Northshire Health } }
-      posts: { manager: { name: Manager, is: business-unit } }
-      reviews:
-        local:
-          name: Local review
-          concept: rapid review
-          rule: NS-01
-          says: Cases are reviewed.
-          cites: Handbook
-          level: refuse
-          referral: { rule: NS-01 }
-          steps:
-            local-returns:
-              duty: Returns
-              who: each involved agency
-              rule: NS-01
-              set by case: There is no deadline.
-              answers: { given: Information provided, nothing-held: No information held }
-              asks: { what-is-known: { name: What is known?, takes: text, for: given } }
-            decide:
-              decision: What next
-              who: manager
-              rule: NS-01
-              options: { none: No review, defer: { name: Defer, reopens: local-returns } }
-              if they disagree: not set
-      """;
 
   private final CasePageFixture fixture =
       CasePageFixture.withStep("kent", "local-returns")
@@ -102,7 +67,7 @@ class ReplacedReturnsTest {
 
   @Test
   void the_tab_keeps_a_return_whose_step_was_reopened_beside_the_next_one() {
-    Framework policy = CasePageFixture.policy(DEFERRING);
+    Framework policy = DeferringPolicy.read();
     CasePageFixture deferred =
         CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
             .orElseThrow()
@@ -127,13 +92,15 @@ class ReplacedReturnsTest {
 
   @Test
   void the_tab_keeps_a_return_whose_step_a_later_policy_removed() {
-    Framework policy = CasePageFixture.policy(DEFERRING);
+    Framework policy = DeferringPolicy.read();
     CasePageFixture moved =
         CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
             .orElseThrow()
             .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")))
             .reported(returnFrom("icb"))
-            .movedTo(CasePageFixture.policy(DEFERRING.replace("local-returns", "other-returns")));
+            .movedTo(
+                CasePageFixture.policy(
+                    DeferringPolicy.TEXT.replace("local-returns", "other-returns")));
 
     assertThat(rendered("returns/returns.vm", tab(moved)))
         .contains("Earlier returns", "Seen twice.");
@@ -143,7 +110,7 @@ class ReplacedReturnsTest {
   void the_pages_say_which_returns_were_late_when_a_review_was_replaced() {
     Framework policy =
         CasePageFixture.policy(
-            DEFERRING
+            DeferringPolicy.TEXT
                     .replace(
                         "set by case: There is no deadline.",
                         "within: 1 week\n        of: referral")
