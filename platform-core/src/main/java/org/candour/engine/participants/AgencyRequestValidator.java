@@ -127,8 +127,8 @@ public record AgencyRequestValidator(
   }
 
   /**
-   * An earlier date needs no reason if it leaves time to meet a national date, or to finish a case
-   * file audit.
+   * An earlier date needs no reason if it leaves time to meet a national date, or to finish an
+   * audit of people.
    */
   private boolean meetsLaterDeadline(AgenciesAsked asked, StepStatus status) {
     LocalDate day = asked.dueOn().orElseThrow();

@@ -124,7 +124,7 @@ record RequestTarget(
 
   /**
    * Returns whether the policy leaves the due date to be set case by case, or its own may be too
-   * late. A case file audit's is the deadline of the whole audit.
+   * late. In an audit of people, it is the deadline of the whole audit.
    */
   boolean takesDueDate() {
     if (dueDate().isPresent() || !timeAllowed().isEmpty()) {
