@@ -190,7 +190,7 @@ class CanaryCoverageTest {
           Map.entry(Canary.COMMENT_ON_MINUTES, "AnswerMinutes MinutesAnswered"),
           Map.entry(Canary.RECOMMENDATION, "Recommended"),
           Map.entry(Canary.PROPOSED_RECOMMENDATION, "ProposeRecommendation RecommendationProposed"),
-          Map.entry(Canary.PROPOSED_ACTION, "ProposeActions ChangeProposedAction ActionProposed"),
+          Map.entry(Canary.PROPOSED_ACTION, "ProposeActions ActionProposed"),
           Map.entry(Canary.RECOMMENDATION_RESPONSE, "AnswerRecommendation RecommendationAnswered"),
           Map.entry(Canary.ACTION_TIME_REASON, "RequestActionTime ActionTimeRequested"),
           Map.entry(Canary.ACTION_TIME_REFUSAL, "DeclineActionTime ActionTimeDeclined"),
