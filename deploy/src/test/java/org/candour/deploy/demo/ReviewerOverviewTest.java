@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.done;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,8 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.questions.QuestionService;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.RenderedPages;
@@ -50,6 +53,11 @@ class ReviewerOverviewTest {
     reference = demo.run(MK, DemoFixture.scriptWith(MK, "appoint-reviewer"));
     atAppointment = page();
     demo.runScripts(MK, "reviewer-overview");
+    LocalDate due = LocalDate.of(2026, 9, 17);
+    demo.onCase(
+        MANAGER,
+        reference,
+        new ProgressCommand.ExtendDeadline("review-1", "draft-report", "MK-I-10", due, "Agreed."));
     ask("tvp", "Did anyone report him missing?", 1);
     ask("tvp", "Were officers called to the street?", 30);
     long asked = ask("cnwl", "Who decided not to visit?", 10);
@@ -57,6 +65,13 @@ class ReviewerOverviewTest {
     var reply =
         new QuestionCommand.ReplyToQuestion(asked, RESTRICTED, List.of(), true, Optional.empty());
     done(questions().execute(contact, reference, reply, NOW));
+    var proposal =
+        new ProposalCommand.ProposeRecommendation(
+            "review-1",
+            Optional.empty(),
+            "Name a lead professional in every case of self-neglect.",
+            Optional.empty());
+    demo.onCase(REVIEWER, reference, proposal);
     demo.waitDays(4);
     withDraft = page();
   }
@@ -101,7 +116,12 @@ class ReviewerOverviewTest {
   void it_omits_the_parts_that_have_nothing_to_show() {
     assertThat(atAppointment)
         .contains("Reply to a written request", "Appointed", "Family contact", "Grace Adeyemi")
-        .doesNotContain("Your draft", "Your next meeting", "<table", "merged chronology");
+        .doesNotContain(
+            "Your draft",
+            "Your next meeting",
+            "<table",
+            "proposed recommendations",
+            "merged chronology");
   }
 
   @Test
@@ -115,6 +135,9 @@ class ReviewerOverviewTest {
             "The name check found “Tolley”",
             "to sign off the final report",
             "Agreed 10 Jun",
+            "Name a lead professional",
+            "Add a recommendation",
+            "Ask a question",
             "<b>Practitioners</b> 10 Jun",
             "<b>Your next draft</b>",
             "Read the merged chronology (2 events)");
@@ -134,6 +157,7 @@ class ReviewerOverviewTest {
             List.of("Read", "Replied 10 Jun", "1 comment"));
     assertThat(withDraft)
         .contains("Did anyone report him missing?")
+        .containsOnlyOnce("value=\"chase\"")
         .doesNotContain("Were officers called");
   }
 

@@ -55,7 +55,7 @@ public record ReviewerPapers(
                   new Draft(
                       document,
                       document.latest().orElseThrow(),
-                      service.namesFound(request, opened, document).orElse(List.of()),
+                      service.ownNamesFound(request, opened, document).orElse(List.of()),
                       FactCheckSummary.of(
                           new FactChecks(
                               ReviewDocuments.of(review, view.history()), document.document().id()),

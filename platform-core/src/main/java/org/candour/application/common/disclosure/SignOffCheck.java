@@ -36,9 +36,9 @@ public record SignOffCheck(RequestContext request, CaseRow row, List<JournalEntr
   }
 
   /** Returns the words of a draft that match details which the caller can read. */
-  public List<String> wordsFoundIn(String text) {
+  public List<String> wordsFoundIn(String text, SearchScope.Others others) {
     return new DisclosureCheck(request)
-        .search(text, scope()).shown().stream().map(hit -> hit.in(text)).distinct().toList();
+        .search(text, scope(others)).shown().stream().map(hit -> hit.in(text)).distinct().toList();
   }
 
   /** Returns the text of each draft that an entry signs off. */
@@ -58,7 +58,12 @@ public record SignOffCheck(RequestContext request, CaseRow row, List<JournalEntr
                     .ifPresent(
                         text ->
                             drafts.add(
-                                new SharedPassage(entry.sequence(), document, 0, text, scope())));
+                                new SharedPassage(
+                                    entry.sequence(),
+                                    document,
+                                    0,
+                                    text,
+                                    scope(SearchScope.Others.PEOPLE_AND_REFERENCES))));
               }
             });
     return drafts;
@@ -97,9 +102,7 @@ public record SignOffCheck(RequestContext request, CaseRow row, List<JournalEntr
         : Optional.empty();
   }
 
-  private SearchScope scope() {
-    return SearchScope.of(
-        Map.of(row, request.data().cases().identifiersIn(row, journal)),
-        SearchScope.Others.PEOPLE_AND_REFERENCES);
+  private SearchScope scope(SearchScope.Others others) {
+    return SearchScope.of(Map.of(row, request.data().cases().identifiersIn(row, journal)), others);
   }
 }

@@ -11,6 +11,7 @@ import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.SearchScope;
 import org.candour.application.common.disclosure.SignOffCheck;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
@@ -64,15 +65,29 @@ public record DocumentService(
                 queries.ofCase(
                     view.caller().user(),
                     view.reference(),
-                    (request, opened) -> namesFound(request, opened, document)));
+                    (request, opened) ->
+                        namesFound(
+                            request, opened, document, SearchScope.Others.PEOPLE_AND_REFERENCES)));
   }
 
-  /** The same for the author of a document, in a case that they are already reading. */
-  public Optional<List<String>> namesFound(
+  /**
+   * The same for the author of a document, in a case that they are already reading. It looks only
+   * for that case's details, so its cost does not grow with the partnership's history.
+   */
+  public Optional<List<String>> ownNamesFound(
       RequestContext request, RequestContext.OpenedCase opened, DocumentView document) {
+    return namesFound(request, opened, document, SearchScope.Others.NONE);
+  }
+
+  private Optional<List<String>> namesFound(
+      RequestContext request,
+      RequestContext.OpenedCase opened,
+      DocumentView document,
+      SearchScope.Others others) {
+    SignOffCheck check = new SignOffCheck(request, opened.row(), opened.journal().entries());
     return draftToCheck(document)
         .flatMap(draft -> attachments.text(request, draft.version().file().id()))
-        .map(new SignOffCheck(request, opened.row(), opened.journal().entries())::wordsFoundIn);
+        .map(text -> check.wordsFoundIn(text, others));
   }
 
   private static Optional<DocumentView.Version> draftToCheck(DocumentView document) {

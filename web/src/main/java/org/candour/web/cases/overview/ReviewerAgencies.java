@@ -9,8 +9,13 @@ import org.candour.web.common.Link;
  * What each agency has sent the reviewer, and what it still owes them.
  *
  * @param chronology the link to the merged chronology; none if it has no events
+ * @param askUrl the form for a question; empty if no agency can be asked
  */
-public record ReviewerAgencies(List<Row> rows, List<Link> chronology) {
+public record ReviewerAgencies(List<Row> rows, List<Link> chronology, String askUrl) {
+
+  public boolean isEmpty() {
+    return rows.isEmpty() && chronology.isEmpty() && askUrl.isEmpty();
+  }
 
   public boolean hasReviews() {
     return rows.stream().anyMatch(row -> !row.review().isEmpty());
@@ -43,10 +48,11 @@ public record ReviewerAgencies(List<Row> rows, List<Link> chronology) {
    * The state of one thing that an agency was asked for.
    *
    * @param href where it is read; empty until there is something to read
+   * @param chaseUrl where a reminder is posted; empty unless it is late and the reader can send one
    */
-  public record Cell(DueLabel status, String href, String detail) {
+  public record Cell(DueLabel status, String href, String detail, String chaseUrl) {
     static Cell of(String text, String href, String detail) {
-      return new Cell(new DueLabel(text, ""), href, detail);
+      return new Cell(new DueLabel(text, ""), href, detail, "");
     }
   }
 }

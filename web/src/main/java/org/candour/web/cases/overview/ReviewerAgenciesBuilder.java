@@ -34,7 +34,6 @@ import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.overview.ReviewerAgencies.Cell;
 import org.candour.web.cases.overview.ReviewerAgencies.Row;
 import org.candour.web.common.Link;
-import org.candour.web.common.Urls;
 import org.candour.web.reviews.documents.DocumentUrls;
 
 /** Builds the table of agencies on a reviewer's overview. */
@@ -63,7 +62,8 @@ record ReviewerAgenciesBuilder(
             : List.of(
                 Link.to(
                     "Read the merged chronology (" + Plural.groupedCount(events, "event") + ")",
-                    CaseHeader.url(view()) + "/family#chronology")));
+                    CaseHeader.url(view()) + "/family#chronology")),
+        questions.canAsk() ? ReturnUrls.ask(view()) : "");
   }
 
   /** Returns each agency's latest return of those asked for after the decision to hold a review. */
@@ -114,27 +114,25 @@ record ReviewerAgenciesBuilder(
                         .map(before -> DueLabel.of(before, false, due.late(now()), now())))
             .orElse(new DueLabel(asked.status().label(), "")),
         "",
+        "",
         "");
   }
 
   private Cell question(AgencyQuestion question) {
     String text = question.text().orElse("");
+    String href = ReturnUrls.question(view(), question.id());
     if (question.status().isOwed()) {
-      return new Cell(due(question.dueOn()), "", text);
+      boolean late = question.status() == AgencyQuestion.Status.LATE;
+      return new Cell(
+          due(question.dueOn()), "", text, late && questions.canChase(question) ? href : "");
     }
-    return question
-        .repliedOn()
-        .map(
-            day ->
-                Cell.of(
-                    "Replied " + CaseDates.brief(day, today()),
-                    ReturnUrls.tab(view())
-                        + Urls.of(
-                            question.asked().returnKey().review(),
-                            question.asked().returnKey().step(),
-                            question.agency()),
-                    text))
-        .orElse(Cell.of("No reply", "", text));
+    return Cell.of(
+        question
+            .repliedOn()
+            .map(day -> "Replied " + CaseDates.brief(day, today()))
+            .orElse("No reply"),
+        href,
+        text);
   }
 
   private Map<String, FactCheckSummary.AgencyCheck> factChecks() {
@@ -146,7 +144,7 @@ record ReviewerAgenciesBuilder(
 
   private Cell factCheck(FactCheckSummary.AgencyCheck check) {
     return switch (check.state()) {
-      case DUE, LATE -> new Cell(due(check.dueOn()), "", "");
+      case DUE, LATE -> new Cell(due(check.dueOn()), "", "", "");
       case COMMENTED ->
           Cell.of(
               Plural.count(check.comments(), "comment"),

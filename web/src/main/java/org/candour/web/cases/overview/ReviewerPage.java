@@ -18,6 +18,7 @@ public record ReviewerPage(
     List<Meeting> meeting,
     List<ReviewerDraftCard> draft,
     ReviewerAgencies agencies,
+    List<ReviewerRecommendations> recommendations,
     List<Paper> appointment,
     List<Contact> contact) {
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.overview.CaseOverviewService;
 import org.candour.application.cases.overview.ReviewerPapers;
+import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.work.home.CaseTaskList;
@@ -70,6 +71,8 @@ public record ReviewerPageBuilder(
         meeting().stream().toList(),
         draft.map(found -> ReviewerDraftCard.of(view(), found)).stream().toList(),
         new ReviewerAgenciesBuilder(review(), papers.questions(), draft).build(),
+        ReviewerRecommendations.of(ProposalsView.of(view(), review()), draft.isPresent()).stream()
+            .toList(),
         Stream.concat(documents(), decision().stream()).toList(),
         papers
             .contact()
