@@ -29,7 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.cases.files.FileStorageConfig;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.Store;
+import org.candour.deploy.fixture.TestNode;
 import org.candour.web.common.PageModel;
 import org.candour.web.common.filter.ContactMenuFilter;
 import org.eclipse.microprofile.config.Config;
@@ -51,6 +55,9 @@ final class InProcessPages {
     Principal principal = user.person()::value;
     beans.put(Casework.class, casework);
     beans.put(InstantSource.class, clock);
+    beans.put(Store.class, casework.cases().queries().store());
+    beans.put(ReferenceDataCache.class, casework.cases().queries().cache());
+    beans.put(FileStorageConfig.class, TestNode.STORAGE);
     beans.put(Config.class, answering(Config.class, Map.of("getOptionalValue", Optional.empty())));
     beans.put(HttpServletRequest.class, answering(HttpServletRequest.class, Map.of()));
 
