@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.QuestionEvent.QuestionAsked;
@@ -72,6 +73,14 @@ public record AgencyQuestion(
 
   public static Optional<AgencyQuestion> find(Journal journal, Assessment assessment, long id) {
     return in(journal, assessment).stream().filter(question -> question.id() == id).findFirst();
+  }
+
+  /** Returns the sequence numbers of the files that were sent with any reply. */
+  public static Set<Long> replyFilesIn(Journal journal) {
+    return journal
+        .active(QuestionReplied.class)
+        .flatMap(reply -> reply.files().stream())
+        .collect(Collectors.toSet());
   }
 
   /** Whether a case has ended, so that no question can be asked and none is waited for. */

@@ -26,7 +26,6 @@ import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AccessCommand;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
@@ -63,6 +62,7 @@ import org.junit.jupiter.api.Test;
 
 /** The demo's reviewer asks a trust that sent a return, and the police, who sent a nil return. */
 @Tag("database")
+@SuppressWarnings("UnnecessaryAssignment") // no container injects the services
 class AgencyQuestionTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = user("grace-adeyemi");
@@ -227,11 +227,12 @@ class AgencyQuestionTest {
   }
 
   @Test
-  void warns_the_business_unit_if_the_contact_has_left() {
-    ask("tvp");
+  void warns_the_business_unit_if_no_one_at_the_agency_can_open_the_case() {
+    ask("cnwl");
     assertThat(unheld()).doesNotContain("Reply to a question");
-    demo.declareConflict(MANAGER, reference, OFFICER.person());
-    ask("tvp");
+    demo.declareConflict(MANAGER, reference, NURSE.person());
+    demo.declareConflict(MANAGER, reference, new PersonId("colin-west"));
+    ask("cnwl");
     assertThat(unheld()).contains("Reply to a question");
   }
 
@@ -243,11 +244,7 @@ class AgencyQuestionTest {
   void is_no_task_once_the_case_has_ended_and_a_reply_gets_a_clear_message() throws IOException {
     long id = ask("tvp");
     var passOn = new ReviewCommand.PassOn("Northshire", Optional.empty(), demo.clock.today());
-    demo.onCase(
-        MANAGER,
-        reference,
-        passOn,
-        because("They lead it."));
+    demo.onCase(MANAGER, reference, passOn, because("They lead it."));
     assertThat(tasks(OFFICER)).isEmpty();
     assertThat(seenBy(MANAGER).find(id).map(AgencyQuestion::status)).contains(Status.LAPSED);
     assertRefused(attempt(MANAGER, question(QUESTION, "tvp")), "has ended");

@@ -31,9 +31,11 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Carries out one change to an agency's request within a transaction. */
@@ -47,13 +49,7 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
     } else if (command instanceof ReturnChangeCommand.ProposeColleague propose) {
       append(proposed(propose));
     } else if (command instanceof ReturnChangeCommand.RestrictReturn restrict) {
-      append(
-          new ReturnEvent.ReturnRestricted(
-              restrict.review(),
-              restrict.step(),
-              restrict.agency(),
-              withRestrictedReplies(restrict.questions()),
-              restrict.files()));
+      append(restriction(restrict));
     } else if (command instanceof ReturnChangeCommand.CloseReturn close) {
       append(
           new ReturnEvent.ReturnClosed(
@@ -72,13 +68,23 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
   }
 
   /** A reply is restricted on its own page, so a change to the return leaves it as it is. */
-  private Set<String> withRestrictedReplies(Set<String> questions) {
-    Set<String> all = new HashSet<>(questions);
-    find().flatMap(of -> RestrictedContent.on(of, open().journal().entries())).stream()
-        .flatMap(earlier -> earlier.questions().stream())
-        .filter(QuestionEvent.QuestionReplied::isTextKey)
-        .forEach(all::add);
-    return all;
+  private JournalEvent restriction(ReturnChangeCommand.RestrictReturn restrict) {
+    Journal journal = open().journal().entries();
+    Set<String> questions = new HashSet<>(restrict.questions());
+    Set<Long> files = new HashSet<>(restrict.files());
+    find()
+        .flatMap(of -> RestrictedContent.on(of, journal))
+        .ifPresent(
+            earlier -> {
+              earlier.questions().stream()
+                  .filter(QuestionEvent.QuestionReplied::isTextKey)
+                  .forEach(questions::add);
+              earlier.files().stream()
+                  .filter(AgencyQuestion.replyFilesIn(journal)::contains)
+                  .forEach(files::add);
+            });
+    return new ReturnEvent.ReturnRestricted(
+        restrict.review(), restrict.step(), restrict.agency(), questions, files);
   }
 
   private static Map<String, Value> reason(String text) {

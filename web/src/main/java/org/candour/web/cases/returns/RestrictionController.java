@@ -7,12 +7,14 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReturnRights;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.domain.journal.ReturnEvent;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
@@ -97,8 +99,7 @@ public class RestrictionController extends AbstractReturnController {
             .map(ReturnEvent.ReturnRestricted::ownQuestions)
             .orElse(Set.of());
     List<String> files =
-        returns.filesOf(of).stream()
-            .filter(file -> file.state() != FileView.State.ERASED)
+        ownFiles(returns, of)
             .map(FileView::sequence)
             .filter(RestrictedContent.in(view.history()).sequences()::contains)
             .map(String::valueOf)
@@ -106,6 +107,14 @@ public class RestrictionController extends AbstractReturnController {
     return FormData.empty()
         .with(QUESTIONS.name(), List.copyOf(questions))
         .with(FILES.name(), files);
+  }
+
+  /** A reply's files are restricted with it, on its own page. */
+  private static Stream<FileView> ownFiles(CaseReturns returns, AgencyReturn of) {
+    Set<Long> ofReplies = AgencyQuestion.replyFilesIn(Journal.of(returns.view().history()));
+    return returns.filesOf(of).stream()
+        .filter(
+            file -> file.state() != FileView.State.ERASED && !ofReplies.contains(file.sequence()));
   }
 
   private FormPage page(CaseReturns returns, FormData data) {
@@ -126,8 +135,7 @@ public class RestrictionController extends AbstractReturnController {
                         new Question.Pick(
                             field.id(), field.label(), questions.contains(field.id())))
                 .toList(),
-            returns.filesOf(of).stream()
-                .filter(file -> file.state() != FileView.State.ERASED)
+            ownFiles(returns, of)
                 .map(
                     file ->
                         new Question.Pick(
