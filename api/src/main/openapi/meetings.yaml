@@ -1219,7 +1219,7 @@ components:
         marking: { description: The protective marking of each page. }
         pages: { description: "0 while it is being generated." }
         frontSheet:
-          description: "The labelled lines of page 1, then those of each case's summary. A summary is also the first of its case's `parts`."
+          description: "The labelled lines of page 1, then those of each case's summary. From version 2027-01-04, a summary is also the first of its case's `parts`."
     FrontSection:
       x-record: org.candour.api.meetings.packs.PackResponse$FrontSectionResponse
     FrontLine:

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.Problem;
@@ -58,7 +59,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Path("{number}")
   @Heavy
   public PackResponse get(@PathParam("number") int number) {
-    return PackResponse.of(found(packs.view(user(), target(), number)));
+    return response(found(packs.view(user(), target(), number)));
   }
 
   /**
@@ -79,7 +80,7 @@ public abstract class AbstractPacksResource extends AbstractResource {
     Optional<String> key =
         pack.parts().stream().skip(part - 1L).findFirst().map(PackView.Part::key);
     return key.flatMap(partKey -> packs.note(user, target(), number, partKey, text))
-        .map(PackResponse::of)
+        .map(this::response)
         .orElseThrow(AbstractPacksResource::noteRefused);
   }
 
@@ -96,7 +97,14 @@ public abstract class AbstractPacksResource extends AbstractResource {
   @Path("{number}/pdf")
   @Heavy
   public PackResponse requestPdf(@PathParam("number") int number) {
-    return PackResponse.of(found(packs.requestPdf(user(), target(), number)));
+    return response(found(packs.requestPdf(user(), target(), number)));
+  }
+
+  private PackResponse response(PackView view) {
+    return PackResponse.of(
+        view,
+        !ApiVersionFallbacks.predates(
+            header(ApiVersionFallbacks.HEADER), ApiVersionFallbacks.UNRELEASED));
   }
 
   /** Downloads the PDF once it has been generated. */

@@ -86,7 +86,13 @@ public record PackResponse(
       List<Integer> onPages)
       implements JsonResponse {}
 
-  static PackResponse of(PackView view) {
+  /**
+   * Converts a pack.
+   *
+   * @param withSummaries whether each case's summary is among the parts, as well as on the front
+   *     sheet
+   */
+  static PackResponse of(PackView view, boolean withSummaries) {
     return new PackResponse(
         view.number(),
         view.cover().title(),
@@ -103,7 +109,10 @@ public record PackResponse(
                         file.percent(),
                         file.failure().map(PackFailure::message))),
         frontSheet(view),
-        view.parts().stream().map(PackResponse::part).toList());
+        view.parts().stream()
+            .filter(part -> withSummaries || !part.isSummary())
+            .map(PackResponse::part)
+            .toList());
   }
 
   private static List<FrontSectionResponse> frontSheet(PackView view) {

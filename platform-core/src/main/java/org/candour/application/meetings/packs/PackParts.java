@@ -66,6 +66,24 @@ record PackParts(PackContent content, List<String> keys, Map<String, PackedPart>
         seen.visible);
   }
 
+  /**
+   * Keeps the papers of an older layout in the order of their pages, each item's after its summary.
+   */
+  static PackParts inOldOrder(PackContent content, PackLayout old) {
+    PackParts all = rearranged(content, old);
+    Set<String> keys = new LinkedHashSet<>();
+    for (PackLayout.Slot slot : old.slots()) {
+      Optional<String> item =
+          Optional.ofNullable(all.visible.get(slot.key())).map(PackedPart::item);
+      all.visible.values().stream()
+          .filter(part -> PackedPart.isDerived(part.key()) && item.equals(Optional.of(part.item())))
+          .forEach(part -> keys.add(part.key()));
+      keys.add(slot.key());
+    }
+    keys.addAll(all.keys);
+    return new PackParts(content, List.copyOf(keys), all.visible);
+  }
+
   /** Returns the parts of a stored layout. */
   static PackParts of(PackContent content, PackLayout layout) {
     List<String> keys = layout.slots().stream().map(PackLayout.Slot::key).toList();

@@ -130,7 +130,7 @@ record PackViewBuilder(
 
   /** Until an older pack has its new pages, it is shown with its summaries and its old pages. */
   private PackParts papers(PackLayout layout) {
-    return layout.isCurrent() ? PackParts.of(all, layout) : PackParts.rearranged(all, layout);
+    return layout.isCurrent() ? PackParts.of(all, layout) : PackParts.inOldOrder(all, layout);
   }
 
   private static List<Place> places(PackParts papers, PackLayout layout) {
