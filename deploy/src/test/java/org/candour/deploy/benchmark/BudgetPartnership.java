@@ -3,7 +3,10 @@ package org.candour.deploy.benchmark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
+import java.security.GeneralSecurityException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -12,6 +15,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToIntFunction;
 import org.candour.application.Casework;
+import org.candour.application.cases.files.FileKeyRewrapper;
+import org.candour.application.cases.files.FileKeys;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.request.PrimaryRole;
@@ -25,11 +30,12 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.CloseableStore;
 import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.persistence.jpa.JdbcUrl;
+import org.candour.proof.ByteString;
 
 /**
  * One partnership of 500 cases on a fixed working day, copied from the demo, whose pages are opened
- * with cold case caches. It has open and overdue actions, imported history, 200 waiting referrals
- * and one referred text.
+ * with cold case caches. It has open and overdue actions, imported history, 200 waiting referrals,
+ * one referred text and a reviewer's draft.
  */
 final class BudgetPartnership implements AutoCloseable {
   static final int CASES = 500;
@@ -57,11 +63,13 @@ final class BudgetPartnership implements AutoCloseable {
     copier = new PartnershipCopier(database.owner());
     try (DemoFixture demo = DemoFixture.withHistory(database, MODEL)) {
       demo.runScripts(MODEL, "page-budget");
+      demo.runScripts(MODEL, "reviewer-overview");
       demo.casework.partnerships().backfillSummaries(MODEL);
       copier.copy(COPY, CASES);
       HostedService.publishFramework(
           demo.installation.store(), PartnershipCopier.partnership(COPY));
     }
+    rewrapFileKeys();
     copyReferredText();
     fillReferralInbox();
     updateStatistics();
@@ -82,6 +90,33 @@ final class BudgetPartnership implements AutoCloseable {
   private static String planningAsInProduction(String url) {
     String withoutScans = JdbcUrl.withVariable(url, "optimizer_scan_setup_cost", "100000");
     return JdbcUrl.withVariable(withoutScans, "use_stat_tables", "NEVER");
+  }
+
+  /** Each partnership has its own key, so the copied files cannot be read without this. */
+  private void rewrapFileKeys() throws SQLException, GeneralSecurityException {
+    FileKeys keys = DemoFixture.STORAGE.keys();
+    PartnershipId copy = PartnershipCopier.partnership(COPY);
+    try (Connection connection = database.connect();
+        PreparedStatement select =
+            connection.prepareStatement(
+                "select id, sealed_key from attached_file where partnership = ? and sealed_key is not null");
+        PreparedStatement update =
+            connection.prepareStatement(
+                "update attached_file set sealed_key = ? where partnership = ? and id = ?")) {
+      select.setString(1, copy.value());
+      try (ResultSet files = select.executeQuery()) {
+        while (files.next()) {
+          ByteString sealed = ByteString.of(files.getBytes(2));
+          update.setBytes(
+              1,
+              FileKeyRewrapper.of(files.getString(1), sealed, keys.of(MODEL), keys.of(copy))
+                  .array());
+          update.setString(2, copy.value());
+          update.setString(3, files.getString(1));
+          update.executeUpdate();
+        }
+      }
+    }
   }
 
   /** Copies the task of the newest case, which the script added. */

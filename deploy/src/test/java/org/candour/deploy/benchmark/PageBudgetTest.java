@@ -200,7 +200,7 @@ class PageBudgetTest {
     COSTS.forEach(
         (request, before) -> {
           if (request.isFromProjections()
-              || Set.of(Page.OVERVIEW, Page.ACCESS).contains(request.page())) {
+              || Set.of(Page.OVERVIEW, Page.CASE, Page.ACCESS).contains(request.page())) {
             Cost after = explained(request, "tenfold history");
             Check check = new Check(request, faults);
             if (request.isFromProjections()) {
