@@ -261,5 +261,5 @@ components:
       properties:
         latestOnly: { description: Whether only the latest reviews were counted. }
     HomeContact:
-      x-record: org.candour.application.work.home.BusinessUnitContact
+      x-record: org.candour.application.cases.BusinessUnitContact
       description: The member of the business unit whom an agency contact can ask.

@@ -2,7 +2,7 @@ package org.candour.web.common;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.domain.rule.Sentence;
 
 /**

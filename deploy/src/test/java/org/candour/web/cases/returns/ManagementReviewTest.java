@@ -27,7 +27,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
-import org.candour.web.cases.PeopleConcerned;
+import org.candour.web.cases.family.PeopleConcerned;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.UnsentDrafts;
 import org.junit.jupiter.api.AutoClose;

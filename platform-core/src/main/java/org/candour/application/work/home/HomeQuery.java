@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;

@@ -3,6 +3,7 @@ package org.candour.application.work.home;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.PrimaryRole;

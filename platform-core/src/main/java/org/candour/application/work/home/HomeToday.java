@@ -3,6 +3,7 @@ package org.candour.application.work.home;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.late.LateCounts;

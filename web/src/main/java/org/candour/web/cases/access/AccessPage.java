@@ -3,8 +3,8 @@ package org.candour.web.cases.access;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.access.AccessView;
-import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.domain.form.Option;
 import org.candour.web.common.ContactCard;
 

@@ -27,7 +27,6 @@ import org.candour.engine.cases.DeathEntries;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.NoticeText;
-import org.candour.web.cases.PeopleConcerned;
 import org.candour.web.cases.overview.LimitedCasePage;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;

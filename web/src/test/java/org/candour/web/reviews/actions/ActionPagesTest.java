@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.lists.ListRows;
@@ -30,7 +31,6 @@ import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilt
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ImportedAction;
 import org.candour.application.reviews.actions.ListedAction;
-import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.document.read.table.Cell;
 import org.candour.document.read.table.Sheet;
 import org.candour.document.read.table.TableReader;

@@ -1,4 +1,4 @@
-package org.candour.application.work.home;
+package org.candour.application.cases;
 
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,8 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
    * @param caseFile the case concerned, if any. A member with a conflict of interest in it is never
    *     chosen
    */
-  public static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
+  public static Optional<BusinessUnitContact> find(
+      RequestContext request, Optional<CaseFile> caseFile) {
     return member(request, caseFile)
         .map(person -> of(request, person, request.data().telephone(person)));
   }

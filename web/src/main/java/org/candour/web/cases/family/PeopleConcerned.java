@@ -1,4 +1,4 @@
-package org.candour.web.cases;
+package org.candour.web.cases.family;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.FamilyMember;
-import org.candour.web.cases.family.FamilyMemberView;
+import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.common.form.AnswerLine;
 
 /**
