@@ -41,6 +41,7 @@ class WaysOutTest {
           Set.of(
               "DuplicateReviewCheck",
               "FamilyMerger",
+              "ImportedEntries",
               "JournalCopies",
               "LearningCommandHandler",
               "ListedCaseCheck",
@@ -59,7 +60,9 @@ class WaysOutTest {
               "SurveyScheduler",
               "SurveyService"),
           "they print only what passes the disclosure check",
-          Set.of("CaseQuotations", "PeopleTables"),
+          Set.of("CaseQuotations", "PeopleTables", "ReportAdoption"),
+          "it takes states from the whole journal, and text only from the entries that the user can read",
+          Set.of("FactCheckViewBuilder"),
           "only the business unit or the scrutineer reads it",
           Set.of("RetentionQueries", "SampledCase", "VisibleHistory"),
           "it is a matter's title, audit form or audit report",

@@ -239,6 +239,8 @@ class CanaryCoverageTest {
           "RegisterWebhook WebhookSwitched DrawSample SampleDrawn TakeScrutinySample ScrutinySampleTaken",
           "Writes the same FactsRecorded event as a referral, which has a canary",
           "RecordFacts",
+          "Its answers join those of a Refer command, which has a canary",
+          "AcceptReferral",
           "Holds an area or a reason, for the readers of CaseVoided, which has a canary",
           "EndReviewEarly ReviewEndedEarly PassOn CasePassedOn AcceptAsLedElsewhere",
           "Holds only dates, codes or the ids of questions or steps",

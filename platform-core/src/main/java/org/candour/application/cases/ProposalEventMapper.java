@@ -16,7 +16,6 @@ import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProposalEvent.ActionProposed;
 import org.candour.domain.journal.ProposalEvent.RecommendationProposed;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.actions.ProposalValidator;
 import org.candour.engine.assessment.PlanProposals;
 
 /** Maps commands on proposed recommendations and actions to case events. */
@@ -114,6 +113,6 @@ record ProposalEventMapper(CommandContext context, PlanProposals proposals) {
         .find(id)
         .filter(kind::isInstance)
         .map(kind::cast)
-        .orElseThrow(RollbackException.refusal(ProposalValidator.gone()));
+        .orElseThrow(RollbackException.refusal(PlanProposals.gone()));
   }
 }

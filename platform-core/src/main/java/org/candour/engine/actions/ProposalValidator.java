@@ -22,12 +22,6 @@ import org.candour.engine.assessment.StepStatus;
 public record ProposalValidator(ActionValidator plan) {
   private static final String PROPOSAL = "proposal";
 
-  /** Returns the refusal for a proposal that has gone since it was read. */
-  public static Reason gone() {
-    return Reason.integrity(PROPOSAL, "That proposal has already been adopted or removed.")
-        .withRemedy("Check the case’s Actions and learning tab.");
-  }
-
   public void validate(ProposalEvent event) {
     Optional<ReviewStatus> review = plan.now().review(event.review());
     if (review.isEmpty() || review.get().type().isOfCase()) {
@@ -56,7 +50,7 @@ public record ProposalValidator(ActionValidator plan) {
               action.dueOn(),
               action.answers()));
     } else if (earlier.isEmpty()) {
-      refuse(gone());
+      refuse(PlanProposals.gone());
     } else if (event instanceof ProposalAdopted
         && earlier.get() instanceof RecommendationProposed) {
       steps

@@ -20,6 +20,7 @@ import org.candour.domain.journal.ProposalEvent.ActionProposed;
 import org.candour.domain.journal.ProposalEvent.ProposalAdopted;
 import org.candour.domain.journal.ProposalEvent.RecommendationProposed;
 import org.candour.domain.journal.Verdict;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -49,6 +50,12 @@ public final class PlanProposals {
   /** Reads them from a whole journal, or from the part that one reader may see. */
   public static PlanProposals in(List<JournalEntry> journal) {
     return new PlanProposals(Journal.of(journal));
+  }
+
+  /** Returns the refusal for a proposal that has gone since it was read. */
+  public static Reason gone() {
+    return Reason.integrity("proposal", "That proposal has already been adopted or removed.")
+        .withRemedy("Check the case’s Actions and learning tab.");
   }
 
   public boolean isEmpty() {

@@ -84,7 +84,7 @@ public final class PlanRequirements {
   private static List<String> missing(Step step, String option, ActionPlan plan) {
     boolean agrees = agrees(step, option);
     if (step.items().fills(StepItems.Makes.RECOMMENDATIONS)) {
-      // Those of the rapid review's report are not the full review's.
+      // Those adopted from an earlier report are not this step's.
       return agrees
               && plan.recommendations().stream().allMatch(ActionPlan.Recommendation::fromReport)
           ? List.of("Add the review’s recommendations first.")

@@ -95,7 +95,7 @@ record ActionTracker(CommandContext context, boolean proposes) {
     RequestContext.OpenedCase home =
         context.openCase(
             review.continuedIn().map(LiveCase::reference).orElseGet(() -> actionLog(review)));
-    Entries entries = new Entries(home, owners, context.request(), proposes);
+    ImportedEntries entries = new ImportedEntries(home, owners, context.request(), proposes);
     if (review.continuedIn().isPresent()) {
       review.items(PastItem.Kind.RECOMMENDATION).forEach(entries::recommend);
     }
@@ -153,7 +153,7 @@ record ActionTracker(CommandContext context, boolean proposes) {
   }
 
   /** The entries for one case or matter, and the id that each imported item gets there. */
-  private static final class Entries {
+  private static final class ImportedEntries {
     private final RequestContext.OpenedCase home;
     private final CasePlanMatcher existing;
     private final NamedOwners owners;
@@ -167,7 +167,7 @@ record ActionTracker(CommandContext context, boolean proposes) {
     private final List<JournalEvent> events = new ArrayList<>();
     private final Map<String, String> ids = new HashMap<>();
 
-    Entries(
+    ImportedEntries(
         RequestContext.OpenedCase home,
         NamedOwners owners,
         RequestContext request,

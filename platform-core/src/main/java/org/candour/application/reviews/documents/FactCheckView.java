@@ -10,12 +10,14 @@ import org.candour.engine.documents.FactChecks;
  * The fact checks of one document, as far as a user may see them.
  *
  * @param agencies those to which the user may send the latest version, or ask for it to be sent
+ * @param sends whether the user sends it, rather than asking the business unit to
  * @param proposed what the business unit has yet to confirm; only for those who manage the document
  * @param declined why it did not send the last proposal; likewise
  * @param checks oldest first
  */
 public record FactCheckView(
     List<String> agencies,
+    boolean sends,
     Optional<FactChecks.Proposed> proposed,
     Optional<String> declined,
     List<AgencyCheck> checks) {

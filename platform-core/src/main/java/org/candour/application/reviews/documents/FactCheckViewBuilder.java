@@ -21,6 +21,7 @@ record FactCheckViewBuilder(
   FactCheckView build(ReviewDocument document, boolean manages) {
     return new FactCheckView(
         manages ? agencies(document) : List.of(),
+        request.caller().inBusinessUnit(),
         seen.proposed().filter(proposed -> manages && whole.proposed().isPresent()),
         seen.declined()
             .filter(entry -> manages)

@@ -30,7 +30,6 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.Control;
-import org.candour.web.common.form.FailureReasons;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -106,14 +105,15 @@ public class QuestionController extends AbstractPageController {
             found(questions.find(id)),
             new IncomingFile(
                 file.get().name(), new ByteArrayInputStream(file.get().content().array())));
-    if (!(held instanceof Outcome.Done<HeldFile> done)) {
-      return flow.reject(
-          data,
-          FailureReasons.of(held).stream().map(reason -> FieldError.of(reason, FILE)).toList());
-    }
+    return flow(questions)
+        .refusalsAt(FILE)
+        .after(data, held, kept -> reply(flow, with(data, kept)));
+  }
+
+  private static FormData with(FormData data, HeldFile file) {
     List<String> tokens = new ArrayList<>(data.all(UPLOADS.name()));
-    tokens.add(done.result().token());
-    return reply(flow, data.with(UPLOADS.name(), tokens));
+    tokens.add(file.token());
+    return data.with(UPLOADS.name(), tokens);
   }
 
   private Response reply(FormFlow flow, FormData data) {

@@ -54,7 +54,7 @@ public record QuestionPage(
         view.isLimited() ? CaseHeader.url(view) : ReturnUrls.tab(view),
         files(view, question),
         questions.canReply(question),
-        view.caller().inBusinessUnit(),
+        view.caller().canActForOthers(),
         held.stream().map(file -> new Question.Pick(file.token(), file.name(), true)).toList(),
         actions);
   }

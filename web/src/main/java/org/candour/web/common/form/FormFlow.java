@@ -288,6 +288,11 @@ public final class FormFlow {
     return action.get();
   }
 
+  /** Continues after a step that comes before the form's checks, or shows why that step failed. */
+  public <T> Response after(FormData data, Outcome<T> step, Function<T, Response> next) {
+    return respond(data, step, next);
+  }
+
   /** Returns what its checks find, so that another form can include its fields. */
   public List<FieldError> errors(FormData data) {
     return checks.stream().flatMap(check -> check.apply(data).stream()).distinct().toList();

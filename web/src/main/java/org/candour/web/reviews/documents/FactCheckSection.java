@@ -60,12 +60,7 @@ public record FactCheckSection(
         document
             .latest()
             .filter(latest -> !agencies.isEmpty() || view.proposed().isPresent())
-            .map(
-                latest ->
-                    new SendForm(
-                        latest.version().number(),
-                        agencies,
-                        all.caseView().caller().inBusinessUnit()))
+            .map(latest -> new SendForm(latest.version().number(), agencies, view.sends()))
             .stream()
             .toList());
   }
