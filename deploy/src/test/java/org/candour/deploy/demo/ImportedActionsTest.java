@@ -185,7 +185,21 @@ class ImportedActionsTest {
     assertThat(actions("Label the keys.")).isEmpty();
     assertThat(actions("Count the keys.")).hasSize(1);
     assertThat(done(plan(rows, waiting, "")).saved()).isFalse();
+    // The plan has no measure of success, which starting an action early needs.
+    ActionCommand.AgreeActions.Agreed measured =
+        new ActionCommand.AgreeActions.Agreed(
+            "Label the keys.",
+            "mkcc",
+            Optional.empty(),
+            LocalDate.of(2027, 3, 1),
+            Optional.of("No key is lost."),
+            Optional.empty());
+    demo.onCase(
+        UNIT,
+        reference,
+        new ProposalCommand.ChangeProposedAction("proposal-1", Optional.empty(), measured));
     demo.onCase(UNIT, reference, new ProposalCommand.AdoptProposal("proposal-1"));
+
     assertThat(actions("Label the keys.")).hasSize(1);
   }
 
