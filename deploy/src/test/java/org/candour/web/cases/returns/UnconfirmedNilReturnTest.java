@@ -20,6 +20,7 @@ import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -166,6 +167,23 @@ class UnconfirmedNilReturnTest {
         .containsExactly("kent-police", "org-1");
     assertThat(questions(SCHOOL).get(0).text().orElseThrow()).startsWith("A person has been added");
     assertThat(onTheTab()).isEqualTo("Unconfirmed nil return");
+  }
+
+  @Test
+  void is_not_asked_about_once_the_case_has_ended() {
+    var passOn = new ReviewCommand.PassOn("Northshire", Optional.empty(), demo.clock.today());
+    demo.onCase(UNIT, reference, passOn, because("They lead it."));
+    mail();
+    demo.onCase(
+        UNIT,
+        reference,
+        new CorrectionCommand.Correct(2, "child-name", new Value.Text("Ruben Tolhurst")),
+        because("The hospital misspelt it."));
+
+    assertThat(CaseSubject.of(demo.view(UNIT, reference).assessment().facts()).names())
+        .contains("Ruben Tolhurst");
+    assertThat(questions(UNIT)).isEmpty();
+    assertThat(mail()).doesNotContain("joanna");
   }
 
   @Test
