@@ -42,7 +42,7 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   @TestFactory
   Stream<DynamicTest> refusals() {
-    return Stream.of(atMeeting(), inCase(), inReport(), atSignOff(), inPublic(), onDuty())
+    return Stream.of(atMeeting(), inCase(), inReport(), atSignOff(), inPlan(), inPublic(), onDuty())
         .flatMap(List::stream)
         .map(
             refusal ->
@@ -294,6 +294,33 @@ class SameRulesIT extends AbstractHttpTestCase {
                 unit,
                 record,
                 "{'do': 'decide', 'review': 'review-1', 'step': 'malr-sign-off', 'option': 'signed-off'}")));
+  }
+
+  private static List<Refusal> inPlan() {
+    RawHttpUser unit = businessUnit();
+    String due = TestClock.today().plusDays(30).toString();
+    String referral =
+        """
+        {'type': 'led-elsewhere', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': 'Linnet Ravensworth'},
+        'answers': {'what-happened': 'Injured.', 'lead-area': 'Northshire', 'reply-due': '%s'}}""";
+    String record = created(unit, MK + "/cases", referral.formatted(due));
+    enter(unit, record, "{'do': 'do-step', 'review': 'review-1', 'step': 'reply-sent'}");
+    String proposal =
+        """
+        {'do': 'propose-actions', 'review': 'review-1', 'recommends': 'Share sooner.',
+        'actions': [{'what': 'Train.', 'measure': 'Audit.', 'agency': 'mkcc', 'by': '%s'}]}""";
+    enter(unit, record, proposal.formatted(due));
+    String form = page(record) + "/reviews/review-1/steps/local-actions/do";
+    String seen = Jsoup.parse(unit.get(form).body()).select("input[name=seen]").val();
+    return List.of(
+        new Refusal(
+            "would be left over",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(form, "option", "none-needed", "seen", seen),
+            entry(
+                unit,
+                record,
+                "{'do': 'do-step', 'review': 'review-1', 'step': 'local-actions', 'answer': 'none-needed'}")));
   }
 
   private static List<Refusal> inCase() {
