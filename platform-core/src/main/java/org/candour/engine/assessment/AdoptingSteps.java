@@ -15,21 +15,19 @@ import org.candour.domain.pathway.StepItems.Makes;
 public record AdoptingSteps(ReviewStatus review) {
   /** Returns the last step that makes actions, unless it is done or not needed. */
   public Optional<StepStatus> forActions() {
-    return review.statusesOf(making(Makes.ACTIONS)).stream()
-        .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
+    return making(Makes.ACTIONS).stream()
         .reduce((first, next) -> precedes(next, first) ? first : next)
         .filter(this::isAhead);
   }
 
   /**
-   * Returns the next step that makes recommendations or, if the type has none, the report's next
-   * sign-off. Failing those, they are adopted with the actions.
+   * Returns the next step that makes recommendations or, if the review needs none, the report's
+   * next sign-off. Failing those, they are adopted with the actions.
    */
   public Optional<StepStatus> forRecommendations() {
-    List<Step> making = making(Makes.RECOMMENDATIONS);
-    return Stream.concat(
-            review.statusesOf(making.isEmpty() ? signOffsOfReport() : making).stream(),
-            forActions().stream())
+    List<StepStatus> making = making(Makes.RECOMMENDATIONS);
+    List<StepStatus> agreeing = making.isEmpty() ? review.statusesOf(signOffsOfReport()) : making;
+    return Stream.concat(agreeing.stream(), forActions().stream())
         .filter(this::isAhead)
         .reduce((first, next) -> precedes(next, first) ? next : first);
   }
@@ -58,8 +56,12 @@ public record AdoptingSteps(ReviewStatus review) {
     return review.type().precedes(first.step().id(), second.step().id());
   }
 
-  private List<Step> making(Makes list) {
-    return review.type().steps().stream().filter(step -> step.items().fills(list)).toList();
+  /** Leaves out the steps on a branch that the review has not taken. */
+  private List<StepStatus> making(Makes list) {
+    return review.statusesOf(review.type().steps()).stream()
+        .filter(status -> status.step().items().fills(list))
+        .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
+        .toList();
   }
 
   /** The report is the document that is published, or else the last that is signed off. */
