@@ -24,7 +24,7 @@ final class Plot {
 
   private final Dice dice;
   private final Depth depth;
-  private final Optional<String> favourite;
+  private final List<String> favourites;
   private int setbacksLeft = 3;
 
   Plot(Dice dice, Depth depth) {
@@ -35,13 +35,17 @@ final class Plot {
    * @param favourite an outcome or coded answer that people choose wherever it is offered
    */
   Plot(Dice dice, Depth depth, Optional<String> favourite) {
+    this(dice, depth, favourite.stream().toList());
+  }
+
+  Plot(Dice dice, Depth depth, List<String> favourites) {
     this.dice = dice;
     this.depth = depth;
-    this.favourite = favourite;
+    this.favourites = List.copyOf(favourites);
   }
 
   Optional<String> favourite(List<String> offered) {
-    return favourite.filter(offered::contains);
+    return favourites.stream().filter(offered::contains).findFirst();
   }
 
   /** Decides whether work is sent back or disputed now. A case has few setbacks, so it can end. */
