@@ -88,13 +88,7 @@ record MeetingWork(Visit visit) {
   }
 
   private Optional<CaseView.MeetingLink> meeting(String step) {
-    return visit.view().meetings().stream()
-        .filter(
-            meeting ->
-                meeting.review().equals(visit.task().review()) && meeting.step().equals(step))
-        .max(
-            Comparator.comparing((CaseView.MeetingLink meeting) -> !meeting.concluded())
-                .thenComparing(meeting -> meeting.startsAt().start()));
+    return visit.view().meetingFor(visit.task().review(), step);
   }
 
   private String sendPack(CaseView.MeetingLink meeting) {

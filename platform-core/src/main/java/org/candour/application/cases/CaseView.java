@@ -1,6 +1,7 @@
 package org.candour.application.cases;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,8 @@ public record CaseView(
       AccessManagement accessManagement,
       List<VisibleTask> tasks,
       List<VisibleChallenge> challenges,
-      List<String> reviewerOf, List<UnheldWork> unheld) {
+      List<String> reviewerOf,
+      List<UnheldWork> unheld) {
     /** Creates those of someone who is not a reviewer, and is told of no unheld work. */
     public Permissions(
         List<AssignedTask> assignedTasks,
@@ -133,12 +135,20 @@ public record CaseView(
         AccessManagement accessManagement,
         List<VisibleTask> tasks,
         List<VisibleChallenge> challenges) {
-      this(assignedTasks, reportOnly, authorOnly, accessManagement, tasks, challenges, List.of(), List.of());
+      this(
+          assignedTasks,
+          reportOnly,
+          authorOnly,
+          accessManagement,
+          tasks,
+          challenges,
+          List.of(),
+          List.of());
     }
 
     public Permissions {
       reviewerOf = LazyList.orCopy(reviewerOf);
-unheld = LazyList.orCopy(unheld);
+      unheld = LazyList.orCopy(unheld);
 
       tasks = LazyList.orCopy(tasks);
       challenges = LazyList.orCopy(challenges);
@@ -365,6 +375,7 @@ unheld = LazyList.orCopy(unheld);
    *
    * @param closed the reason the meeting day is not a working day; empty if it is one
    * @param concluded whether the item has an outcome, so that deciding again needs a new item
+   * @param booking the sequence of the entry that listed the item, or last moved its meeting
    */
   public record MeetingLink(
       String body,
@@ -375,7 +386,21 @@ unheld = LazyList.orCopy(unheld);
       String step,
       EventTime startsAt,
       Optional<String> closed,
-      boolean concluded) {}
+      boolean concluded,
+      long booking) {
+    /** Sorts last the meeting that a step's date and tasks follow, which need not be the latest. */
+    public static final Comparator<MeetingLink> BY_BOOKING =
+        Comparator.comparingLong(MeetingLink::booking);
+  }
+
+  /** Returns the meeting last booked for a step. One that has yet to take it comes first. */
+  public Optional<MeetingLink> meetingFor(String review, String step) {
+    return meetings().stream()
+        .filter(meeting -> meeting.review().equals(review) && meeting.step().equals(step))
+        .max(
+            Comparator.comparing((MeetingLink meeting) -> !meeting.concluded())
+                .thenComparing(MeetingLink.BY_BOOKING));
+  }
 
   /** Whether the reader may close the case, or reopen it. */
   public boolean canSetAside() {

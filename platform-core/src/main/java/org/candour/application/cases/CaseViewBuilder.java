@@ -88,7 +88,12 @@ public record CaseViewBuilder(RequestContext request) {
             accessManagement(caseFile, current),
             new LazyList<>(() -> VisibleTask.among(tasks, caseFile, whole, visible, person)),
             new LazyList<>(() -> VisibleChallenge.in(caseFile, whole, visible.journal(), person)),
-            new LazyList<>(() -> reviewsLedBy(person, caseFile, current)), new LazyList<>(() -> visible.toDeclare().isEmpty() ? UnheldCaseWork.of(request, caseFile, whole, tasks) : List.of()));
+            new LazyList<>(() -> reviewsLedBy(person, caseFile, current)),
+            new LazyList<>(
+                () ->
+                    visible.toDeclare().isEmpty()
+                        ? UnheldCaseWork.of(request, caseFile, whole, tasks)
+                        : List.of()));
 
     return new CaseView(
         request.caller(),
@@ -195,14 +200,14 @@ public record CaseViewBuilder(RequestContext request) {
         ? Stream.empty()
         : request.tx().meetings().ofCase(partnership(), id).stream()
             .filter(row -> !row.meeting().cancelled())
-            .map(this::link)
+            .map(row -> link(row, journal))
             .filter(
                 link ->
                     link.concluded()
                         || !whole.decidedBefore(link.startsAt(), link.item(), journal));
   }
 
-  private CaseView.MeetingLink link(CaseMeetingRow row) {
+  private CaseView.MeetingLink link(CaseMeetingRow row, Journal journal) {
     return new CaseView.MeetingLink(
         row.meeting().body(),
         request.bodyName(row.meeting().body()),
@@ -212,7 +217,20 @@ public record CaseViewBuilder(RequestContext request) {
         row.item().step().orElse(""),
         row.meeting().starts(),
         request.data().calendar().closed(LondonTime.dayOf(row.meeting().startsAt())),
-        !row.item().isUnheard());
+        !row.item().isUnheard(),
+        lastBooking(row.item().item(), journal));
+  }
+
+  private static long lastBooking(String item, Journal journal) {
+    return journal
+        .active()
+        .filter(
+            known ->
+                known.event() instanceof ProgressEvent.DecisionScheduled planned
+                    && planned.item().equals(item))
+        .mapToLong(known -> known.sequence())
+        .max()
+        .orElse(0);
   }
 
   /** Returns the view of an accessible case, either now or as known at an instant. */

@@ -89,6 +89,11 @@ public final class PackTask {
     return journal
         .active(ProgressEvent.DecisionScheduled.class)
         .filter(planned -> planned.review().equals(review.review()) && planned.step().equals(step))
+        .filter(
+            planned ->
+                journal
+                    .active(ProgressEvent.DecisionUnscheduled.class)
+                    .noneMatch(off -> off.item().equals(planned.item())))
         .reduce((earlier, later) -> later)
         .filter(planned -> isOutstanding(journal, review, step, planned.meeting()))
         .map(

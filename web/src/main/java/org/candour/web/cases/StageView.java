@@ -88,12 +88,9 @@ public record StageView(String name, String state, String note, String href) {
 
   private static Optional<LocalDate> meetingDay(
       ReviewStage stage, ReviewStatus review, CaseView view) {
-    return view.meetings().stream()
-        .filter(meeting -> meeting.review().equals(review.review()))
-        .filter(
-            meeting ->
-                stage.steps().stream()
-                    .anyMatch(step -> !step.isDone() && step.step().id().equals(meeting.step())))
+    return stage.steps().stream()
+        .filter(step -> !step.isDone())
+        .flatMap(step -> view.meetingFor(review.review(), step.step().id()).stream())
         .map(meeting -> meeting.startsAt().day())
         .max(Comparator.naturalOrder());
   }

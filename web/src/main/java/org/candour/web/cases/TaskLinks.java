@@ -1,7 +1,6 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.actions.ActionView;
@@ -181,6 +180,6 @@ public record TaskLinks(CaseView view) {
         .filter(
             meeting -> meeting.review().equals(review) && meeting.step().equals(status.step().id()))
         .filter(meeting -> !meeting.concluded() && body.equals(Optional.of(meeting.body())))
-        .max(Comparator.comparing(meeting -> meeting.startsAt().start()));
+        .max(CaseView.MeetingLink.BY_BOOKING);
   }
 }

@@ -43,19 +43,19 @@ public final class MeetingTaskLinks {
     if (!view.caller().canManageMeetings()) {
       return Optional.empty();
     }
-    Optional<CaseView.MeetingLink> latest =
-        view.meetings().stream()
-            .filter(
-                meeting ->
-                    meeting.review().equals(review.review())
-                        && meeting.step().equals(task.decision()))
-            .max(Comparator.comparing(meeting -> meeting.startsAt().start()));
-    return task.kind() == MeetingTask.Kind.MINUTES
-        ? latest.map(
-            link -> MeetingPage.address(view.caller(), link.body(), link.meeting()) + "/minutes")
-        : latest
-            .map(link -> MeetingUrls.pack(view, link))
-            .or(() -> bookingUrl(view, review, task.decision()));
+    if (task.kind() == MeetingTask.Kind.MINUTES) {
+      return view.meetings().stream()
+          .filter(
+              meeting ->
+                  meeting.review().equals(review.review())
+                      && meeting.step().equals(task.decision()))
+          .max(Comparator.comparing(meeting -> meeting.startsAt().start()))
+          .map(
+              link -> MeetingPage.address(view.caller(), link.body(), link.meeting()) + "/minutes");
+    }
+    return view.meetingFor(review.review(), task.decision())
+        .map(link -> MeetingUrls.pack(view, link))
+        .or(() -> bookingUrl(view, review, task.decision()));
   }
 
   private static Optional<String> bookingUrl(CaseView view, ReviewStatus review, String decision) {

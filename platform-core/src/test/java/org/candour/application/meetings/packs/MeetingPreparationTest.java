@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.persistence.TestStore.FILES;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,6 +68,10 @@ class MeetingPreparationTest {
       packs = new PackService(db.store(), cache, panel::now, FILES, new PackWorkTrigger());
       manager = panel.user("manager");
       reference = refer("officer", Commands.refer("police", "Alex fell."));
+      meeting = book(PanelFixture.TEN);
+    }
+
+    PackTarget.OfMeeting book(Instant starts) {
       MeetingView booked =
           done(
               casework
@@ -73,10 +79,10 @@ class MeetingPreparationTest {
                   .call(
                       manager,
                       new NewMeetingCommand.CallMeeting(
-                          "panel", new AtInstant(PanelFixture.TEN), MeetingMode.REMOTE),
+                          "panel", new AtInstant(starts), MeetingMode.REMOTE),
                       List.of(Commands.listItem(reference)),
                       CommandOptions.now()));
-      meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
+      return new PackTarget.OfMeeting("panel", booked.status().meeting());
     }
 
     @Override
@@ -117,13 +123,17 @@ class MeetingPreparationTest {
     }
 
     void cancel() {
+      cancel(meeting);
+    }
+
+    void cancel(PackTarget.OfMeeting booked) {
       done(
           casework
               .meetings()
               .execute(
                   manager,
                   "panel",
-                  meeting.meeting(),
+                  booked.meeting(),
                   new ScheduleCommand.CancelMeeting("Snow."),
                   CommandOptions.now()));
     }
@@ -199,6 +209,24 @@ class MeetingPreparationTest {
     assertThat(tasks.get()).doesNotContain("Send the pack for the meeting");
     assertThat(offered.get()).isTrue();
     assertThat(at.packs.list(at.manager, at.meeting).orElseThrow().newParts()).isZero();
+  }
+
+  @Test
+  void the_pack_is_for_the_meeting_booked_last_unless_that_is_cancelled(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    PackTarget.OfMeeting sooner = at.book(PanelFixture.TEN.minus(Duration.ofHours(1)));
+    CaseView twice = at.view("manager", at.reference);
+    assertThat(twice.meetingFor("review-1", twice.meetings().get(0).step()))
+        .map(CaseView.MeetingLink::meeting)
+        .contains(sooner.meeting());
+
+    at.cancel(sooner);
+    at.createPack();
+    done(at.send(at.manager));
+
+    assertThat(at.view("manager", at.reference).tasks())
+        .extracting(shown -> shown.task().name())
+        .doesNotContain("Send the pack for the meeting");
   }
 
   @Test
