@@ -106,6 +106,35 @@ public final class PlanProposals {
     return pending.containsKey(id) || adopted.containsValue(id);
   }
 
+  /** Whether any recommendation is proposed, or was adopted from a proposal. */
+  public boolean anyRecommendationProposed() {
+    return all().stream().anyMatch(RecommendationProposed.class::isInstance)
+        || journal.active(Recommended.class).anyMatch(made -> wasProposed(made.recommendation()));
+  }
+
+  /** Returns the recommendation that an agreed action addresses, if it is still only proposed. */
+  public Optional<ProposalEvent> addressedBy(String action) {
+    return journal
+        .active(ActionAgreed.class)
+        .filter(agreed -> agreed.action().equals(action))
+        .findFirst()
+        .flatMap(ActionAgreed::recommendation)
+        .flatMap(this::find);
+  }
+
+  /** Returns the proposed actions that address an adopted recommendation. */
+  public List<ProposalEvent> actionsFor(String recommendation) {
+    return all().stream()
+        .filter(
+            proposal ->
+                proposal instanceof ActionProposed action
+                    && action
+                        .recommendation()
+                        .map(this::currentId)
+                        .equals(Optional.of(recommendation)))
+        .toList();
+  }
+
   /** Returns the id that a proposal was adopted under. Any other id is returned as it is. */
   public String currentId(String id) {
     return adopted.getOrDefault(id, id);

@@ -2,6 +2,7 @@ package org.candour.web.cases.overview;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.web.reviews.actions.ProposalUrls;
@@ -14,7 +15,7 @@ import org.candour.web.reviews.actions.ProposalUrls;
  */
 public record ReviewerRecommendations(List<Line> lines, String addUrl, String next) {
   /** One proposal, with the URL for changing it if the reader can. */
-  public record Line(String text, String changeUrl) {}
+  public record Line(String number, String text, String changeUrl) {}
 
   /** Empty if there are none, and it is too early to add one because there is no draft. */
   static Optional<ReviewerRecommendations> of(ProposalsView proposed, boolean hasDraft) {
@@ -24,6 +25,7 @@ public record ReviewerRecommendations(List<Line> lines, String addUrl, String ne
             .map(
                 proposal ->
                     new Line(
+                        ActionView.number(proposed.proposals().draftId(proposal)),
                         PlanProposals.textOf(proposal).displayText(),
                         proposed.canChange(proposal) ? urls.change(proposal) : ""))
             .toList();

@@ -19,6 +19,7 @@ import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.ActionDissemination;
 import org.candour.web.assurance.learning.CaseLearningPanel;
@@ -48,6 +49,7 @@ public record ActionPlanPage(
    * A recommendation with its actions.
    *
    * @param title empty for actions that address no recommendation
+   * @param proposed a sentence that names its proposed actions; empty if it has none
    * @param add the URL for adding an action to it; empty if the user may not add any
    * @param status the response to the recommendation, if the part has one
    * @param respond the URL for recording that response; empty if the user may not
@@ -57,6 +59,7 @@ public record ActionPlanPage(
       String title,
       String text,
       List<ActionLine> actions,
+      String proposed,
       String add,
       List<Badge> status,
       String reason,
@@ -75,7 +78,12 @@ public record ActionPlanPage(
     String base = url(view);
     String add = ActionView.canAddTo(view) ? base + "/add" : "";
     List<Part> parts = new ArrayList<>();
-    WholePlan whole = new WholePlan(view.caller(), view.assessment().plan(), actions, imported);
+    PlanProposals proposals = PlanProposals.in(view.history());
+    List<ActionView> underPlan =
+        actions.stream()
+            .filter(action -> proposals.addressedBy(action.action().action()).isEmpty())
+            .toList();
+    WholePlan whole = new WholePlan(view.caller(), view.assessment().plan(), underPlan, imported);
     for (WholePlan.Part part : whole.parts()) {
       String title = "Recommendation " + part.number();
       if (part.recorded().isEmpty()) {
@@ -84,6 +92,7 @@ public record ActionPlanPage(
                 title,
                 part.text(),
                 lines(part.actions(), today),
+                "",
                 "",
                 List.of(new Badge(Badge.Look.REST, "Imported as history")),
                 "",
@@ -100,6 +109,7 @@ public record ActionPlanPage(
               part.text()
                   + recommendation.how().map(how -> " How: " + how.displayText()).orElse(""),
               lines(part.actions(), today),
+              proposedActions(proposals, id),
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
@@ -109,7 +119,7 @@ public record ActionPlanPage(
     }
     List<ActionLine> others = lines(whole.otherActions(), today);
     if (!others.isEmpty()) {
-      parts.add(new Part("", "", others, "", List.of(), "", "", "", List.of()));
+      parts.add(new Part("", "", others, "", "", List.of(), "", "", "", List.of()));
     }
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"),
@@ -120,11 +130,20 @@ public record ActionPlanPage(
             .flatMap(review -> ReportSummary.of(view, review).stream())
             .toList(),
         learning.map(CaseLearningPanel::of).orElse(CaseLearningPanel.NONE),
-        ProposalsPanel.of(view, today));
+        ProposalsPanel.of(view, actions, today));
   }
 
   static String url(CaseView view) {
     return CaseHeader.url(view) + "/actions";
+  }
+
+  private static String proposedActions(PlanProposals proposals, String recommendation) {
+    List<String> names =
+        proposals.actionsFor(recommendation).stream()
+            .map(proposals::nameOf)
+            .map(Sentence::uncapitalise)
+            .toList();
+    return names.isEmpty() ? "" : "It is addressed by " + Sentence.and(names) + ".";
   }
 
   private static String changeUrl(CaseView view, ActionPlan.Recommendation recommendation) {

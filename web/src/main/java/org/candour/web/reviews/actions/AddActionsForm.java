@@ -104,6 +104,7 @@ final class AddActionsForm {
     for (Slot slot : filledSlots(data)) {
       flow.controls(slot.controls());
     }
+    flow.check(sent -> StartChoice.validate(view, sent));
     return flow.eachRefusal(reason -> atControl(reason, data));
   }
 

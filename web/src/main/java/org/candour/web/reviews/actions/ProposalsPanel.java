@@ -25,27 +25,34 @@ public record ProposalsPanel(String heading, List<Line> lines, String recommend)
    * One proposal.
    *
    * @param next what will adopt it
+   * @param started the actions on a recommendation that have not waited for it to be adopted
    * @param warnings why it needs attention
    * @param change the URL for changing or removing it; empty if the user may not
    * @param addAction the URL for adding an action to a recommendation; empty if the user may not
    */
   public record Line(
-      ProposalText words, String next, List<Badge> warnings, String change, String addAction) {}
+      ProposalText words,
+      String next,
+      List<ActionLine> started,
+      List<Badge> warnings,
+      String change,
+      String addAction) {}
 
   /** Returns one for each review that has proposals, or whose reviewer can make the first. */
-  static List<ProposalsPanel> of(CaseView view, LocalDate today) {
+  static List<ProposalsPanel> of(CaseView view, List<ActionView> actions, LocalDate today) {
     return view.assessment().reviews().stream()
-        .map(review -> of(ProposalsView.of(view, review), today))
+        .map(review -> of(ProposalsView.of(view, review), actions, today))
         .filter(panel -> !panel.lines().isEmpty() || !panel.recommend().isEmpty())
         .toList();
   }
 
-  private static ProposalsPanel of(ProposalsView proposed, LocalDate today) {
+  private static ProposalsPanel of(
+      ProposalsView proposed, List<ActionView> actions, LocalDate today) {
     CaseView view = proposed.view();
     String review = proposed.review().review();
     List<Line> lines =
         proposed.proposals().ofReview(review).stream()
-            .map(proposal -> line(proposed, proposal, today))
+            .map(proposal -> line(proposed, proposal, actions, today))
             .toList();
     return new ProposalsPanel(
         "Proposed"
@@ -58,7 +65,8 @@ public record ProposalsPanel(String heading, List<Line> lines, String recommend)
             : "");
   }
 
-  private static Line line(ProposalsView proposed, ProposalEvent proposal, LocalDate today) {
+  private static Line line(
+      ProposalsView proposed, ProposalEvent proposal, List<ActionView> actions, LocalDate today) {
     CaseView view = proposed.view();
     Optional<StepStatus> step = new AdoptingSteps(proposed.review()).of(proposal);
     List<Badge> warnings = new ArrayList<>();
@@ -72,6 +80,15 @@ public record ProposalsPanel(String heading, List<Line> lines, String recommend)
         ProposalText.of(proposal, proposed.proposals(), view),
         step.map(at -> "Waiting for “" + at.step().taskName() + "”.")
             .orElse("No step is left to agree it. The business unit must adopt it or remove it."),
+        actions.stream()
+            .filter(
+                action ->
+                    proposed
+                        .proposals()
+                        .addressedBy(action.action().action())
+                        .equals(Optional.of(proposal)))
+            .map(action -> ActionLine.of(action, today))
+            .toList(),
         warnings,
         proposed.canChange(proposal) ? new ProposalUrls(view).change(proposal) : "",
         proposal instanceof ProposalEvent.RecommendationProposed && ActionView.canAddTo(view)

@@ -94,7 +94,7 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
 
   /** Returns the form's other answers, for showing it again once these are saved. */
   public FormData cleared() {
-    FormData rest = data.with(AddActionsForm.RECOMMENDATION.name(), "");
+    FormData rest = data.with(AddActionsForm.RECOMMENDATION.name(), "").with(StartChoice.NAME, "");
     rest.fields()
         .keySet()
         .removeIf(name -> FIELD.matcher(name).matches() || name.matches("type-\\d+"));

@@ -102,7 +102,7 @@ class ActionPagesTest {
     return scenes.view();
   }
 
-  private static ActionView action(CaseView view) {
+  static ActionView action(CaseView view) {
     return new ActionView(
         view.caller(),
         view.reference(),

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.web.CasePageFixture;
@@ -28,9 +30,17 @@ class ProposalPagesTest {
 
   private final ProposalsView proposed = proposed();
 
+  private static CasePageFixture scenes() {
+    return CasePageFixture.first(fixture -> ActionValidator.needsMeasures(fixture.type));
+  }
+
   private static ProposalsView proposed() {
-    CasePageFixture scenes =
-        CasePageFixture.first(fixture -> ActionValidator.needsMeasures(fixture.type));
+    return proposed(scenes(), "proposal-1");
+  }
+
+  private static ProposalsView proposed(
+      CasePageFixture scenes, String addressed, JournalEvent... later) {
+
     scenes.with(
         new ProposalEvent.RecommendationProposed(
             "proposal-1",
@@ -40,7 +50,7 @@ class ProposalPagesTest {
         new ProposalEvent.ActionProposed(
             "proposal-2",
             "review-1",
-            Optional.of("proposal-1"),
+            Optional.of(addressed),
             scenes.framework.agencies().keySet().iterator().next(),
             Optional.empty(),
             DUE,
@@ -49,7 +59,9 @@ class ProposalPagesTest {
                 new Value.Text("Ring them."),
                 ActionAgreed.MEASURE,
                 new Value.Text("Ten calls."))));
+    scenes.with(later);
     CaseView view = scenes.view();
+
     return ProposalsView.of(view, view.assessment().reviews().get(0));
   }
 
@@ -83,11 +95,76 @@ class ProposalPagesTest {
   void suggests_waiting_for_an_action_on_a_proposed_recommendation_but_not_an_urgent_one() {
     FormData answering = FormData.empty().with("recommendation", "proposal-1");
 
-    assertThat(StartChoice.of(proposed.view(), FormData.empty()).get(0).selected())
-        .isEqualTo("now");
+    CaseView unproposed = scenes().view();
+    assertThat(StartChoice.of(unproposed, FormData.empty()).get(0).selected()).isEqualTo("now");
+
     assertThat(StartChoice.of(proposed.view(), answering).get(0).selected()).isEqualTo("agreed");
     assertThat(shown(AddActionsForm.flow(proposed.view(), List::of, answering)))
         .contains("Start now, or when the plan is agreed?", "1 (proposed). Tell");
+  }
+
+  @Test
+  void requires_a_choice_while_a_proposed_recommendation_can_be_selected() {
+    FormData typed =
+        FormData.empty().with("recommendation", "proposal-1").with("recommends", "Listen.");
+    FormFlow flow = AddActionsForm.flow(proposed.view(), List::of, typed);
+
+    assertThat(shown(AddActionsForm.flow(proposed.view(), List::of, FormData.empty())))
+        .contains("name=\"start\"")
+        .doesNotContain(" checked");
+    assertThat(flow.errors(typed)).singleElement().asString().contains("Select when");
+    assertThat(flow.errors(typed.with("start", "now"))).isEmpty();
+    assertThat(AddActionsForm.flow(scenes().view(), List::of, typed).errors(typed)).isEmpty();
+  }
+
+  @Test
+  void the_tab_lists_a_started_action_under_its_proposed_recommendation() {
+    CasePageFixture scenes = scenes();
+    ActionAgreed started =
+        new ActionAgreed(
+            "action-1",
+            "review-1",
+            Optional.empty(),
+            Optional.of("proposal-1"),
+            scenes.framework.agencies().keySet().iterator().next(),
+            Optional.empty(),
+            DUE,
+            Map.of(
+                ActionAgreed.TEXT,
+                new Value.Text("Visit them."),
+                ActionAgreed.MEASURE,
+                new Value.Text("Ten visits.")));
+    CaseView view = proposed(scenes, "proposal-1", started).view();
+
+    assertThat(tab(view, List.of(ActionPagesTest.action(view))))
+        .containsSubsequence("Proposed recommendation 1", "Visit them.", "Proposed action 2")
+        .doesNotContain("Other actions");
+  }
+
+  @Test
+  void the_tab_mentions_the_proposed_action_of_a_recommendation() {
+    assertThat(tab(afterRecommendation("recommendation-1").view(), List.of()))
+        .contains("It is addressed by proposed action 1.")
+        .doesNotContain("no actions yet", "the first action");
+    assertThat(tab(afterRecommendation("proposal-1").view(), List.of()))
+        .contains("no actions yet", "the first action");
+  }
+
+  private static ProposalsView afterRecommendation(String addressed) {
+    CasePageFixture scenes = scenes();
+    scenes.with(
+        new Recommended(
+            "recommendation-1",
+            "review-1",
+            Optional.empty(),
+            Map.of(Recommended.TEXT, new Value.Text("Listen."))));
+    return proposed(scenes, addressed);
+  }
+
+  private static String tab(CaseView view, List<ActionView> actions) {
+    return TestPageRenderer.rendered(
+        "actions/plan.vm",
+        ActionPlanPage.of(view, actions, Optional.empty(), Optional.empty(), DUE));
   }
 
   @Test
