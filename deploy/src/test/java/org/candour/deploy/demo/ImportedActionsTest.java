@@ -250,6 +250,41 @@ class ImportedActionsTest {
     assertThat(done(importer.confirm(file, TRACK)).saved()).isFalse();
   }
 
+  @Test
+  void gives_out_what_was_kept_as_history_only_if_the_user_chooses_to() throws Exception {
+    pastReview("OLD 73");
+    String row = "OLD 73,,Prune the hedge.,mkcc,1/3/2027,Not started";
+    TableFile file = csv(PLAN + row);
+    assertThat(importer(UNIT, HistoryContents.ACTIONS).suggestedChoices(file)).isEqualTo(TRACK);
+    done(plan(row, ImportChoices.NONE, ""));
+
+    var importer = importer(UNIT, HistoryContents.ACTIONS);
+    TableFile download = read(casework.actions().file(UNIT, ActionSearchCriteria.open()));
+    var preview = importer.preview(download, importer.suggestedChoices(download));
+
+    assertThat(preview.parsedRows()).isEmpty();
+    assertThat(preview.leftOut().stream().skip(1)) // after the headings
+        .isNotEmpty()
+        .allMatch(left -> left.message().matches("(?is).*already.*"));
+    done(plan(row, TRACK, ""));
+    assertThat(actions("Prune the hedge.")).hasSize(1);
+  }
+
+  @Test
+  void says_that_an_action_is_already_in_its_log() throws Exception {
+    done(plan(",,Dust the shelves.,mkcc,1/3/2027,Not started", TRACK, ""));
+    String log = actions("Dust the shelves.").get(0).reference();
+    String rows =
+        """
+        %1$s,,Dust the shelves.,mkcc,1/3/2027,Not started
+        %1$s,,Buy a ladder.,mkcc,1/3/2027,Not started"""
+            .formatted(log);
+
+    assertThat(done(plan(rows, TRACK, "")).preview().leftOut().toString())
+        .containsOnlyOnce("Already in " + log + ", as action")
+        .containsOnlyOnce("is not a past review");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"Action number", "Action"})
   void adds_only_the_new_rows_of_a_download_under_the_recommendation_that_the_case_has(

@@ -28,7 +28,7 @@ public interface TableImport {
   }
 
   /** Returns the choices with which a page first previews a file. */
-  default ImportChoices suggestedChoices() {
+  default ImportChoices suggestedChoices(TableFile file) {
     return ImportChoices.NONE;
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
@@ -19,6 +20,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.document.read.table.TableFile;
@@ -69,11 +71,24 @@ final class HistoryImport implements TableImport {
         .count();
   }
 
+  /** Suggests giving out a plan's actions, unless that would include any kept as history. */
   @Override
-  public ImportChoices suggestedChoices() {
-    return target.contents() == HistoryContents.ACTIONS
-        ? new ImportChoices(Map.of(), Map.of(), Set.of(HistoryTarget.TRACK))
-        : ImportChoices.NONE;
+  public ImportChoices suggestedChoices(TableFile file) {
+    if (target.contents() != HistoryContents.ACTIONS) {
+      return ImportChoices.NONE;
+    }
+    ImportChoices tracking = new ImportChoices(Map.of(), Map.of(), Set.of(HistoryTarget.TRACK));
+    Set<String> stored =
+        target.holders().stream()
+            .flatMap(review -> review.items().stream())
+            .map(PastItem::id)
+            .collect(Collectors.toSet());
+    boolean givesOutHistory =
+        !stored.isEmpty()
+            && preview(file, tracking).parsedRows().stream()
+                .flatMap(change -> change.toTrack().stream())
+                .anyMatch(stored::contains);
+    return givesOutHistory ? ImportChoices.NONE : tracking;
   }
 
   @Override

@@ -29,6 +29,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.records.copies.Copy;
 import org.candour.application.records.copies.HistoryQuotations;
@@ -87,6 +88,9 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             ? PlanHolders.of(visible, cases, request.today())
             : visible,
         cases.stream().map(CaseRow::reference).collect(Collectors.toSet()),
+        contents == HistoryContents.ACTIONS
+            ? request.repository(MatterRepository.class).accessibleTo(request.partnership(), scope)
+            : List.of(),
         caseId ->
             queries
                 .read(user, later -> later.load(caseId))

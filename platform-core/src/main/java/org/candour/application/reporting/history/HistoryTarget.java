@@ -11,6 +11,7 @@ import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportOption;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.domain.time.LondonTime;
 
@@ -21,7 +22,8 @@ import org.candour.domain.time.LondonTime;
  * @param stored those reviews, which are read on first use
  * @param holders what the caller can add items to
  * @param cases the references of its live cases
- * @param plans reads the plan of a holder's case, by the case's id
+ * @param matters the rows of its other business, such as logs of actions from meetings
+ * @param plans reads the plan of a case or a matter, by its id
  */
 record HistoryTarget(
     HistoryContents contents,
@@ -31,6 +33,7 @@ record HistoryTarget(
     List<PastReview> stored,
     List<PastReview> holders,
     Set<String> cases,
+    List<CaseRow> matters,
     Function<String, CasePlanMatcher> plans,
     Instant now)
     implements ImportTarget<HistoryChange> {

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastItem.Kind;
@@ -46,6 +47,7 @@ final class PastItemParser {
   private final HistoryNames names;
   private final PastItemMerger merger;
   private final Map<String, String> reviewsByKey = new HashMap<>();
+  private final Map<String, CaseRow> mattersByKey = new HashMap<>();
 
   private final Map<String, CasePlanMatcher> plansByCase = new HashMap<>();
   private String reviewAbove = "";
@@ -78,6 +80,9 @@ final class PastItemParser {
           .continuedIn()
           .ifPresent(live -> reviewsByKey.put(HistoryTarget.key(live.reference()), review.id()));
     }
+    target
+        .matters()
+        .forEach(matter -> mattersByKey.put(HistoryTarget.key(matter.reference()), matter));
     reviewsByKey.remove("");
     reviewsByKey.values().removeIf(String::isEmpty);
   }
@@ -94,7 +99,13 @@ final class PastItemParser {
     if (heading.isPresent()) {
       return row.reject(heading.get());
     }
+    Optional<String> inMatter = alreadyInMatter(cells);
+    if (inMatter.isPresent()) {
+      reviewAbove = row.line(REVIEW);
+      return row.reject(inMatter.get());
+    }
     Optional<String> review = review(cells);
+
     if (review.isEmpty()) {
       return Optional.empty();
     }
@@ -141,6 +152,18 @@ final class PastItemParser {
             : "A heading. The rows below get the theme “"
                 + names.themes(headingThemes).get(0)
                 + "”.");
+  }
+
+  /** Returns why the row is left out, if it names a matter that already has its action. */
+  private Optional<String> alreadyInMatter(HistoryCells cells) {
+    ImportRow row = cells.row();
+    CaseRow matter = mattersByKey.get(HistoryTarget.key(row.line(REVIEW)));
+    if (matter == null) {
+      return Optional.empty();
+    }
+    CasePlanMatcher plan = plansByCase.computeIfAbsent(matter.id(), target.plans());
+    return plan.action(wanted(row, row.text(ACTION), ActionProgressParser.agency(cells)))
+        .map(id -> alreadyIn(matter.reference(), plan, id));
   }
 
   /** A sheet without references belongs to one review, which its name may give. */
@@ -400,24 +423,26 @@ final class PastItemParser {
   }
 
   private Optional<String> actionInCase(ImportRow row, String review, String text, String agency) {
+    return planOf(review).action(wanted(row, text, agency));
+  }
 
-    return planOf(review)
-        .action(
-            new CasePlanMatcher.Wanted(
-                row.line(ACTION_NUMBER),
-                text,
-                agency,
-                row.line(HistoryColumns.AGENCY),
-                row.text(RECOMMENDATION),
-                !options.contains(HistoryTarget.KEEP)));
+  private CasePlanMatcher.Wanted wanted(ImportRow row, String text, String agency) {
+    return new CasePlanMatcher.Wanted(
+        row.line(ACTION_NUMBER),
+        text,
+        agency,
+        row.line(HistoryColumns.AGENCY),
+        row.text(RECOMMENDATION),
+        !options.contains(HistoryTarget.KEEP));
   }
 
   private String alreadyIn(String review, String id) {
-    return "Already in "
-        + merger.review(review).continuedIn().orElseThrow().reference()
-        + ", as "
-        + planOf(review).name(id)
-        + ". Make any changes there.";
+    return alreadyIn(
+        merger.review(review).continuedIn().orElseThrow().reference(), planOf(review), id);
+  }
+
+  private static String alreadyIn(String reference, CasePlanMatcher plan, String id) {
+    return "Already in " + reference + ", as " + plan.name(id) + ". Make any changes there.";
   }
 
   /**

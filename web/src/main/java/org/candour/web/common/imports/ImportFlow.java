@@ -75,7 +75,7 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
         throw ImportSource.tooLarge();
       }
       TableFile file = ImportSource.read(importer.user().partnership(), upload.content().array());
-      ImportPreview<?> preview = importer.preview(file, importer.suggestedChoices());
+      ImportPreview<?> preview = importer.preview(file, importer.suggestedChoices(file));
       return show(previewFlow(upload.name(), file, preview), preview);
     } catch (UnreadableTableException unreadable) {
       return rejectFile(unreadable.problem() + " " + unreadable.remedy());
