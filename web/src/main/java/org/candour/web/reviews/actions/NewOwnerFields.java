@@ -18,9 +18,9 @@ record NewOwnerFields(FormData form) {
     return new OrganisationFields(PREFIX, form);
   }
 
-  /** Whether they were asked for or filled in, so that Save never drops what was typed. */
+  /** Whether they were filled in, so that Save never drops what was typed. */
   boolean isUsed() {
-    return form.is("do", "add-owner") || !listed().isEmpty() || fields().isUsed();
+    return !listed().isEmpty() || fields().isUsed();
   }
 
   private String listed() {
@@ -49,7 +49,7 @@ record NewOwnerFields(FormData form) {
 
   /** Returns the form with these inputs emptied, and everything else as it was typed. */
   FormData cleared() {
-    FormData rest = form.with("do", "");
+    FormData rest = form;
     for (String part : form.after(PREFIX)) {
       rest = rest.with(PREFIX + part, "");
     }

@@ -31,9 +31,7 @@ class NewOwnerFieldsTest {
 
   @Test
   void keeps_the_action_and_gives_it_the_new_owner() {
-    FormData after =
-        AddActionsForm.withOwner(
-            new NewOwnerFields(CONTACT.with("do", "add-owner")).cleared(), "mill");
+    FormData after = AddActionsForm.withOwner(new NewOwnerFields(CONTACT).cleared(), "mill");
 
     assertThat(new NewOwnerFields(after).isUsed()).isFalse();
     assertThat(after.text("what-1")).isEqualTo("Train the staff");
