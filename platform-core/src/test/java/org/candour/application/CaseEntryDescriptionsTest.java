@@ -74,6 +74,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.text.CaseEntryFormatter;
@@ -531,7 +532,8 @@ class CaseEntryDescriptionsTest {
         Map.of("mo", "Mo Field", "ash", "Ash Ford"),
         List.of(),
         Family.of(entries, assessment.knownAt()).withFacts(assessment.facts(), Northshire.FIRST),
-        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Restrictions(
+            List.of(), List.of(), Set.of(), List.of(), Set.of(), PlanProposals.UsedNumbers.NONE),
         new CaseView.Permissions(
             List.copyOf(AssignedTask.all(assessment)),
             List.of(),

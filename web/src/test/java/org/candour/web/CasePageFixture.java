@@ -83,6 +83,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.meetings.AgendaOrder;
@@ -596,7 +597,8 @@ public final class CasePageFixture {
         Map.of("team-member", "A. O'Neill"),
         papers,
         family.withFacts(assessment.facts(), framework),
-        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Restrictions(
+            List.of(), List.of(), Set.of(), List.of(), Set.of(), PlanProposals.UsedNumbers.NONE),
         new CaseView.Permissions(
             List.copyOf(AssignedTask.all(assessment)),
             List.of(),

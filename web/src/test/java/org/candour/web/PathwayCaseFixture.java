@@ -29,6 +29,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.family.Family;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.tasks.VisibleTask;
@@ -150,7 +151,13 @@ public final class PathwayCaseFixture {
         List.of(),
         Family.of(visible.journal(), visible.assessment().knownAt())
             .withFacts(visible.assessment().facts(), framework),
-        new CaseView.Restrictions(visible.hiddenSteps(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Restrictions(
+            visible.hiddenSteps(),
+            List.of(),
+            Set.of(),
+            List.of(),
+            Set.of(),
+            PlanProposals.UsedNumbers.NONE),
         new CaseView.Permissions(
             List.copyOf(AssignedTask.all(visible.assessment())),
             List.of(),

@@ -32,6 +32,7 @@ import org.candour.engine.assessment.DelayHistory;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
@@ -92,13 +93,15 @@ public record CaseView(
    * @param redacted the sequence numbers of those entries
    * @param toDeclare the declarations they must make before any of the case is shown
    * @param limited the reviews that they do not read in full
+   * @param planNumbers the numbers that the whole plan has used, of which they may see only some
    */
   public record Restrictions(
       List<HiddenStep> unseen,
       List<Reason> withheld,
       Set<Long> redacted,
       List<CaseAccessRules.Declaration> toDeclare,
-      Set<String> limited) {
+      Set<String> limited,
+      PlanProposals.UsedNumbers planNumbers) {
     public Restrictions {
       unseen = List.copyOf(unseen);
       withheld = List.copyOf(withheld);
@@ -164,6 +167,11 @@ public record CaseView(
 
   public List<Reason> withheld() {
     return restrictions.withheld();
+  }
+
+  /** Returns the proposals that the viewer may see, with the numbers that everyone else sees. */
+  public PlanProposals proposals() {
+    return PlanProposals.in(history, restrictions.planNumbers());
   }
 
   public Set<Long> redacted() {
@@ -293,7 +301,8 @@ public record CaseView(
         names,
         papers,
         family,
-        new Restrictions(unseen(), withheld(), redacted, toDeclare(), limited()),
+        new Restrictions(
+            unseen(), withheld(), redacted, toDeclare(), limited(), restrictions.planNumbers()),
         permissions,
         tag);
   }

@@ -31,6 +31,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
@@ -77,7 +78,8 @@ public record CaseViewBuilder(RequestContext request) {
             visible.withheld(),
             visible.redactedSequences(),
             visible.toDeclare(),
-            visible.limited());
+            visible.limited(),
+            PlanProposals.UsedNumbers.in(caseFile.journal()));
     CaseView.Permissions permissions =
         new CaseView.Permissions(
             new LazyList<>(
@@ -275,7 +277,8 @@ public record CaseViewBuilder(RequestContext request) {
         request.data().names(),
         List.of(),
         Family.of(caseFile.journal(), Instant.MAX).withFacts(assessment.facts(), framework),
-        new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+        new CaseView.Restrictions(
+            List.of(), List.of(), Set.of(), List.of(), Set.of(), PlanProposals.UsedNumbers.NONE),
         new CaseView.Permissions(
             List.of(),
             List.of(),

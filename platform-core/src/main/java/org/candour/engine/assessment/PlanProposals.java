@@ -30,10 +30,23 @@ public final class PlanProposals {
       new Value.Text("It was changed after it had been adopted.");
 
   private final Journal journal;
+  private final UsedNumbers used;
+
   private final Map<String, KnownEntry> pending = new LinkedHashMap<>();
   private final Map<String, String> adopted = new HashMap<>();
 
-  private PlanProposals(Journal journal) {
+  /** How many numbers a case's plan has used, including those that a reader cannot see. */
+  public record UsedNumbers(long recommendations, long actions) {
+    public static final UsedNumbers NONE = new UsedNumbers(0, 0);
+
+    public static UsedNumbers in(List<JournalEntry> journal) {
+      return new UsedNumbers(count(journal, Recommended.class), count(journal, ActionAgreed.class));
+    }
+  }
+
+  private PlanProposals(Journal journal, UsedNumbers used) {
+    this.used = used;
+
     this.journal = journal;
     for (KnownEntry known : journal.activeEntries(ProposalEvent.class).toList()) {
       if (known.event() instanceof ProposalAdopted adoption) {
@@ -49,7 +62,12 @@ public final class PlanProposals {
 
   /** Reads them from a whole journal, or from the part that one reader may see. */
   public static PlanProposals in(List<JournalEntry> journal) {
-    return new PlanProposals(Journal.of(journal));
+    return in(journal, UsedNumbers.NONE);
+  }
+
+  /** Reads them from one reader's part of a journal, numbered as they are for everyone. */
+  public static PlanProposals in(List<JournalEntry> journal, UsedNumbers used) {
+    return new PlanProposals(Journal.of(journal), used);
   }
 
   /** Returns the refusal for a proposal that has gone since it was read. */
@@ -257,8 +275,8 @@ public final class PlanProposals {
   }
 
   private Map<String, String> idsOf(List<ProposalEvent> proposals) {
-    long recommendations = count(Recommended.class);
-    long actions = count(ActionAgreed.class);
+    long recommendations = Math.max(used.recommendations(), count(journal, Recommended.class));
+    long actions = Math.max(used.actions(), count(journal, ActionAgreed.class));
     Map<String, String> ids = new HashMap<>();
     for (ProposalEvent proposal : proposals) {
       ids.put(
@@ -270,7 +288,7 @@ public final class PlanProposals {
     return ids;
   }
 
-  private long count(Class<? extends JournalEvent> kind) {
+  private static long count(List<JournalEntry> journal, Class<? extends JournalEvent> kind) {
     return journal.stream().filter(entry -> kind.isInstance(entry.event())).count();
   }
 }

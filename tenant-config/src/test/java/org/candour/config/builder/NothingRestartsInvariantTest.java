@@ -39,6 +39,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -307,7 +308,8 @@ class NothingRestartsInvariantTest {
           Map.of(),
           List.of(),
           Family.of(file.journal(), assessment.knownAt()).withFacts(assessment.facts(), framework),
-          new CaseView.Restrictions(List.of(), List.of(), Set.of(), List.of(), Set.of()),
+          new CaseView.Restrictions(
+              List.of(), List.of(), Set.of(), List.of(), Set.of(), PlanProposals.UsedNumbers.NONE),
           new CaseView.Permissions(
               List.of(),
               List.of(),

@@ -31,7 +31,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
 
   /** Returns the summaries, or none if the step neither agrees nor follows up a plan. */
   public static List<PlanSummary> of(CaseView view, String review, Step step) {
-    PlanProposals proposals = PlanProposals.in(view.history());
+    PlanProposals proposals = view.proposals();
     String url = CaseHeader.url(view) + "/actions";
     return Stream.concat(
             ofPlan(view, review, step, proposals, url).stream(),

@@ -4,7 +4,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.application.cases.CaseView;
-import org.candour.engine.assessment.PlanProposals;
 
 /** REST endpoint that lists a case's recommendations. Changes are commands on the case. */
 @Path("partnerships/{partnership}/cases/{reference}/recommendations")
@@ -13,6 +12,6 @@ public class RecommendationsResource extends AbstractResource {
   @GET
   public RecommendationsResponse read() {
     CaseView view = openCase();
-    return RecommendationsResponse.of(view.assessment().plan(), PlanProposals.in(view.history()));
+    return RecommendationsResponse.of(view.assessment().plan(), view.proposals());
   }
 }

@@ -18,7 +18,6 @@ import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ActionStatus;
-import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.Audit;
@@ -156,8 +155,7 @@ public record AuditView(
 
   /** Returns what the organisations have promised to improve, by organisation. */
   public List<PromisedImprovement> promises() {
-    List<ActionStatus> actions =
-        PlanProposals.in(caseView.history()).draft(caseView.assessment().plan()).actions();
+    List<ActionStatus> actions = caseView.proposals().draft(caseView.assessment().plan()).actions();
     List<PromisedImprovement> promises = new ArrayList<>();
     for (Party agency : agencies) {
       Optional<Audit.Form> form = audit.form(agency.id(), AuditSubject.SELF);

@@ -14,7 +14,7 @@ import org.candour.engine.assessment.StepStatus;
 /** What is proposed in one review, as far as a reader may see it, and what they may do to it. */
 public record ProposalsView(CaseView view, ReviewStatus review, PlanProposals proposals) {
   public static ProposalsView of(CaseView view, ReviewStatus review) {
-    return new ProposalsView(view, review, PlanProposals.in(view.history()));
+    return new ProposalsView(view, review, view.proposals());
   }
 
   public List<ProposalEvent.RecommendationProposed> recommendations() {

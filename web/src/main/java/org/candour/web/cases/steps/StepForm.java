@@ -24,7 +24,6 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
-import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -206,7 +205,7 @@ final class StepForm {
         earlierDecisions(),
         plan().isPresent()
                 && view.assessment().plan().ofReview(target.review()).isEmpty()
-                && PlanProposals.in(view.history()).ofReview(target.review()).isEmpty()
+                && view.proposals().ofReview(target.review()).isEmpty()
             ? List.of()
             : PlanSummary.of(view, target.review(), step),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),

@@ -78,7 +78,7 @@ public record ActionPlanPage(
     String base = url(view);
     String add = ActionView.canAddTo(view) ? base + "/add" : "";
     List<Part> parts = new ArrayList<>();
-    PlanProposals proposals = PlanProposals.in(view.history());
+    PlanProposals proposals = view.proposals();
     List<ActionView> underPlan =
         actions.stream()
             .filter(action -> proposals.addressedBy(action.action().action()).isEmpty())

@@ -92,7 +92,7 @@ public record AddActionsPage(
   }
 
   private static List<Option> recommendationsOf(CaseView view) {
-    PlanProposals proposals = PlanProposals.in(view.history());
+    PlanProposals proposals = view.proposals();
     return Stream.concat(
             view.assessment().plan().recommendations().stream()
                 .map(

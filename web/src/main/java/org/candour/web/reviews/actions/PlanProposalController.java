@@ -63,7 +63,7 @@ public class PlanProposalController extends AbstractPageController {
     CaseView view = openCase();
     String id = ProposalEvent.ID_PREFIX + number;
     Editor editor = changing(view, id);
-    return PlanProposals.in(view.history()).find(id).isPresent()
+    return view.proposals().find(id).isPresent()
         ? editor.flow().show()
         : FormFlow.unavailable(editor.back());
   }
@@ -135,7 +135,7 @@ public class PlanProposalController extends AbstractPageController {
 
   /** Also finds a proposal that has gone, so that a refusal can keep what was typed. */
   private Editor changing(CaseView view, String id) {
-    ProposalEvent proposal = found(PlanProposals.in(view.history()).lastWording(id));
+    ProposalEvent proposal = found(view.proposals().lastWording(id));
     ProposalsView proposed =
         ProposalsView.of(view, found(view.assessment().review(proposal.review())));
     require(proposed.canChange(proposal));

@@ -12,7 +12,6 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.ActionPlan;
-import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -61,8 +60,7 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
 
   /** The fields can be left blank, unless the outcome needs a plan and the review has none. */
   public List<FieldError> errors(boolean completesStep) {
-    ActionPlan plan =
-        PlanProposals.in(view.history()).draft(view.assessment().plan()).ofReview(review);
+    ActionPlan plan = view.proposals().draft(view.assessment().plan()).ofReview(review);
     boolean needed =
         completesStep
             && plan.isEmpty()
