@@ -3711,7 +3711,8 @@ components:
       additionalProperties: false
       properties:
         do: { type: string, enum: [reply, restrict, chase, withdraw] }
-        text: { type: string, maxLength: 20000, description: The reply. }
+        text: { type: string, maxLength: 20000, description: "The reply. It is optional if `holdsInformation` is false, or is true and there is a file." }
+        holdsInformation: { type: boolean, description: "Required if the question's cause is `correction`, or the agency sent a nil return. Only false confirms a nil return." }
         givenBy: { type: string, description: "Who gave the reply, if the business unit records it." }
         restricted: { type: boolean, description: "Whether the reply and its files are restricted. The default is false for `reply` and true for `restrict`." }
         files:

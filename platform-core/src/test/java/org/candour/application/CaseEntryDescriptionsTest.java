@@ -454,7 +454,8 @@ class CaseEntryDescriptionsTest {
             QuestionEvent.Cause.PERSON,
             Map.of()),
         new QuestionEvent.QuestionChased("review-1", "returns", "police", 4),
-        new QuestionEvent.QuestionReplied("review-1", "returns", "police", 4, Set.of(), Map.of()),
+        new QuestionEvent.QuestionReplied(
+            "review-1", "returns", "police", 4, Set.of(), Optional.empty(), Map.of()),
         new QuestionEvent.QuestionWithdrawn("review-1", "returns", "police", 4),
         new ProposalEvent.RecommendationProposed(
             "proposal-1", "review-1", Optional.empty(), Map.of()),

@@ -156,7 +156,10 @@ record CanarySteps(CanaryCase subject) {
         agencyOf(RESPONDENT));
     String question = subject.entryWith(Canary.QUESTION_TO_AGENCY).path("place").asText();
     subject.remember("question entry", question);
-    subject.post(RESPONDENT, url + "/" + question, "{'do': 'reply', 'text': '$REPLY_TO_QUESTION'}");
+    subject.post(
+        RESPONDENT,
+        url + "/" + question,
+        "{'do': 'reply', 'text': '$REPLY_TO_QUESTION', 'holdsInformation': true}");
   }
 
   /** The business unit uploads one file and abandons it, then saves another as the return. */

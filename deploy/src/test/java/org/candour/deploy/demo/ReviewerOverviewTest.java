@@ -63,7 +63,8 @@ class ReviewerOverviewTest {
     long asked = ask("cnwl", "Who decided not to visit?", 10);
     TenantUser contact = new TenantUser(MK, new PersonId("colin-west"));
     var reply =
-        new QuestionCommand.ReplyToQuestion(asked, RESTRICTED, List.of(), true, Optional.empty());
+        new QuestionCommand.ReplyToQuestion(
+            asked, RESTRICTED, List.of(), true, Optional.empty(), Optional.of(true));
     done(questions().execute(contact, reference, reply, NOW));
     var proposal =
         new ProposalCommand.ProposeRecommendation(

@@ -65,7 +65,7 @@ class QuestionInvariantTest {
       }
       var reply =
           new QuestionCommand.ReplyToQuestion(
-              id, REPLY, List.of(), true, Optional.of("Their manager"));
+              id, REPLY, List.of(), true, Optional.of("Their manager"), Optional.of(true));
       Attempts.submit(service::execute, manager, reference, reply);
 
       for (PersonId person : world.cast().everyone()) {

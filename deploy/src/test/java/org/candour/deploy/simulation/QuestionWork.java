@@ -32,7 +32,8 @@ final class QuestionWork {
             Answers.TEXT,
             List.of(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            Optional.of(true));
     Attempts.submit(
         options ->
             visit

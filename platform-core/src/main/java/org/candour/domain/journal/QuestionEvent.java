@@ -2,6 +2,7 @@ package org.candour.domain.journal;
 
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -55,6 +56,8 @@ public sealed interface QuestionEvent extends JournalEvent {
    * The agency replied.
    *
    * @param files the sequence numbers of the entries that attached the reply's files to the return
+   * @param holdsInformation the agency's Yes or No, if it was asked for one. Papers rely on it, so
+   *     it is not restricted with the reply's words.
    */
   @Stored("agency-question-replied")
   record QuestionReplied(
@@ -63,8 +66,12 @@ public sealed interface QuestionEvent extends JournalEvent {
       String agency,
       long question,
       Set<Long> files,
+      Optional<Boolean> holdsInformation,
       Map<String, Value> answers)
       implements QuestionEvent {
+    /** The name of the Yes or No, in forms and refusals. */
+    public static final String HOLDS_INFORMATION = "holdsInformation";
+
     /** The answer key for who gave a reply that the business unit recorded. */
     public static final String GIVEN_BY = "agency-question-given-by";
 

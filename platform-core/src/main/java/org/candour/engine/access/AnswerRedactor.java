@@ -211,10 +211,23 @@ final class AnswerRedactor {
     return new EntryFlag(flag.kind(), Optional.empty(), "You cannot see the details of this flag.");
   }
 
-  /** The response chosen for a duty is redacted with the rest of the answers. */
+  /**
+   * The response chosen for a duty, or a reply's Yes or No, is redacted with the rest of the
+   * answers.
+   */
   private static JournalEvent without(JournalEvent event) {
     if (event instanceof FileAttached file) {
       return file.withheld();
+    }
+    if (event instanceof QuestionEvent.QuestionReplied reply) {
+      return new QuestionEvent.QuestionReplied(
+          reply.review(),
+          reply.step(),
+          reply.agency(),
+          reply.question(),
+          reply.files(),
+          Optional.empty(),
+          Map.of());
     }
     return event instanceof StepDone done
         ? new StepDone(done.review(), done.step(), done.agency(), Optional.empty(), Map.of())

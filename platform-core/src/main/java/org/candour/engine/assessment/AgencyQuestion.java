@@ -161,6 +161,30 @@ public record AgencyQuestion(
     return reply.flatMap(known -> textOf(known, replyKey()));
   }
 
+  /** Whether a reply must say Yes or No to holding information, which its words cannot show. */
+  public boolean asksWhetherHeld(Assessment assessment) {
+    return cause() == QuestionEvent.Cause.CORRECTION
+        || AgencyReturn.find(assessment, asked().review(), asked().step(), agency())
+            .filter(AgencyReturn::isNil)
+            .isPresent();
+  }
+
+  /** Returns the reply's Yes or No; empty if it has none, or its words are withheld. */
+  public Optional<Boolean> holdsInformation() {
+    return reply
+        .filter(known -> replyText().isPresent())
+        .flatMap(known -> ((QuestionReplied) known.event()).holdsInformation());
+  }
+
+  /** Returns the reply's Yes or No, if it has one, followed by its words. */
+  public Optional<String> wholeReply() {
+    String answer =
+        holdsInformation()
+            .map(held -> held ? "Yes, we hold information." : "No, we hold no information.")
+            .orElse("");
+    return replyText().map(text -> (answer + "\n\n" + text).strip());
+  }
+
   /** Returns who gave a reply that the business unit recorded. */
   public Optional<String> replyGivenBy() {
     return reply.flatMap(known -> textOf(known, QuestionReplied.GIVEN_BY));

@@ -27,6 +27,12 @@ import org.candour.engine.validation.KnownEntry;
  */
 public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) {
 
+  /** What is said of an agency that {@linkplain #hasFoundInformation has found information}. */
+  public static final String FOUND_LATER = "First sent a nil return and then found information";
+
+  /** The same, where there is room only for a status. */
+  public static final String FOUND_LATER_LABEL = "Information found later";
+
   /** The status of a return, most urgent first. */
   public enum Status {
     /** It is past its due date, or the decision was made without it. It is still owed. */
@@ -165,10 +171,10 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
 
   /**
    * Whether it is a nil return about details that have since changed, which the agency has not
-   * answered a question about. A withdrawn question confirms nothing.
+   * confirmed by answering No. A withdrawn question confirms nothing.
    */
   public boolean isUnconfirmed(Journal journal) {
-    if (!isNil()) {
+    if (!isNil() || hasFoundInformation(journal)) {
       return false;
     }
     long sent = submission(journal).map(KnownEntry::sequence).orElse(0L);
@@ -183,11 +189,37 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
         questions.add(known.sequence());
         unconfirmed = true;
       } else if (known.event() instanceof QuestionEvent.QuestionReplied replied
-          && questions.contains(replied.question())) {
+          && questions.contains(replied.question())
+          && replied.holdsInformation().equals(Optional.of(false))) {
         unconfirmed = false;
       }
     }
     return unconfirmed;
+  }
+
+  /**
+   * Whether it is a nil return whose agency has since said, in reply to any question, that it holds
+   * information. Its status and timeliness stay as they were.
+   */
+  public boolean hasFoundInformation(Journal journal) {
+    if (!isNil()) {
+      return false;
+    }
+    long sent = submission(journal).map(KnownEntry::sequence).orElse(0L);
+    return journal
+        .activeEntries(QuestionEvent.class)
+        .anyMatch(
+            known ->
+                known.sequence() > sent
+                    && known.event() instanceof QuestionEvent.QuestionReplied replied
+                    && replied.returnKey().equals(key())
+                    && replied.agency().equals(agency)
+                    && replied.holdsInformation().orElse(false));
+  }
+
+  /** Returns the response that the agency chose, unless it has since found information. */
+  public String response(Journal journal) {
+    return hasFoundInformation(journal) ? FOUND_LATER : step.byAgency().getOrDefault(agency, "");
   }
 
   /** Returns the entry that closed it. */

@@ -60,10 +60,8 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
           Reason.authority("Only the agency or the business unit can reply to this question."));
       return;
     }
-    requireAwaited(replied, replied.question());
-    result.addViolation(
-        NarrativeCheck.required(
-            replied.answers(), QuestionReplied.textKey(replied.question()), "Enter the reply."));
+    requireAwaited(replied, replied.question())
+        .ifPresent(question -> validateContent(replied, question));
     String givenBy = replied.textOf(QuestionReplied.GIVEN_BY);
     if (givenBy.isBlank() == context.isBusinessUnit()) {
       result.addViolation(
@@ -77,6 +75,25 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
           Reason.input(
               QuestionReplied.GIVEN_BY,
               "Enter " + FieldKind.LONGEST_TEXT + " characters or fewer."));
+    }
+  }
+
+  private void validateContent(QuestionReplied replied, AgencyQuestion question) {
+    String key = question.replyKey();
+    Optional<Boolean> holds = replied.holdsInformation();
+    if (!question.asksWhetherHeld(context.assessment())) {
+      result.addViolation(NarrativeCheck.required(replied.answers(), key, "Enter the reply."));
+    } else if (holds.isEmpty()) {
+      result.addViolation(
+          Reason.input(
+              QuestionReplied.HOLDS_INFORMATION,
+              "Select yes if the agency holds any information."));
+    } else if (holds.get() && replied.files().isEmpty()) {
+      result.addViolation(
+          NarrativeCheck.required(
+              replied.answers(), key, "Enter the information, or attach a file."));
+    } else {
+      result.addViolation(NarrativeCheck.optional(replied.answers(), key));
     }
   }
 

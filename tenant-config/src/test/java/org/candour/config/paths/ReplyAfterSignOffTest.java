@@ -89,6 +89,7 @@ class ReplyAfterSignOffTest {
                 "force",
                 id,
                 Set.of(),
+                Optional.of(true),
                 Map.of(QuestionReplied.textKey(id), text("A neighbour."))));
     assertThat(question().replyText()).contains("A neighbour.");
   }

@@ -78,11 +78,12 @@ public class QuestionsResource extends AbstractResource {
           case REPLY ->
               new QuestionCommand.ReplyToQuestion(
                   id,
-                  json.narrative("text"),
+                  json.optionalNarrative("text").orElse(""),
                   json.optionalObjects("files", file -> file.longText("upload", MAX_TOKEN_LENGTH))
                       .orElse(List.of()),
                   json.flag("restricted"),
-                  json.optionalText("givenBy"));
+                  json.optionalText("givenBy"),
+                  json.optionalFlag("holdsInformation"));
           case RESTRICT ->
               new QuestionCommand.RestrictReply(id, json.optionalFlag("restricted").orElse(true));
           case CHASE -> new QuestionCommand.ChaseQuestion(id);

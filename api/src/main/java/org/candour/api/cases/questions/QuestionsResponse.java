@@ -33,6 +33,7 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
       long place,
       LocalDate repliedOn,
       Optional<String> text,
+      Optional<Boolean> holdsInformation,
       Optional<String> givenBy,
       boolean restricted,
       List<Long> files) {}
@@ -64,6 +65,7 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
                         reply.sequence(),
                         reply.happened().day(),
                         question.replyText(),
+                        question.holdsInformation(),
                         question.replyGivenBy(),
                         restricted,
                         question.replyFiles().stream().sorted().toList())));

@@ -112,7 +112,8 @@ class AgencyQuestionTest {
   }
 
   private static ReplyToQuestion reply(long id, boolean restricted, String... uploads) {
-    return new ReplyToQuestion(id, REPLY, List.of(uploads), restricted, Optional.empty());
+    return new ReplyToQuestion(
+        id, REPLY, List.of(uploads), restricted, Optional.empty(), Optional.of(true));
   }
 
   private CaseQuestions seenBy(TenantUser user) {
@@ -248,7 +249,10 @@ class AgencyQuestionTest {
     assertThat(tasks(OFFICER)).isEmpty();
     assertThat(seenBy(MANAGER).find(id).map(AgencyQuestion::status)).contains(Status.LAPSED);
     assertRefused(attempt(MANAGER, question(QUESTION, "tvp")), "has ended");
-    assertThat(html(page(OFFICER, id).send(FormData.empty().with("reply", REPLY))))
+    assertThat(
+            html(
+                page(OFFICER, id)
+                    .send(FormData.empty().with("holdsInformation", "yes").with("reply", REPLY))))
         .contains("another area", REPLY);
   }
 
@@ -296,7 +300,11 @@ class AgencyQuestionTest {
     assertThat(tasks(OFFICER)).isEmpty();
 
     assertRefused(attempt(MANAGER, reply(id, false)), "Enter who gave the reply");
-    done(attempt(MANAGER, new ReplyToQuestion(id, REPLY, List.of(), false, Optional.of("Nia"))));
+    done(
+        attempt(
+            MANAGER,
+            new ReplyToQuestion(
+                id, REPLY, List.of(), false, Optional.of("Nia"), Optional.empty())));
     done(attempt(MANAGER, question("Who is Zelda Quorn?", "tvp")));
     assertThat(demo.recordsAbout(MANAGER, "Zelda Quorn").toString())
         .contains("harbour office", "Who is Zelda");
@@ -331,22 +339,24 @@ class AgencyQuestionTest {
 
     long id = seenBy(OFFICER).all().get(0).id();
     assertThat(html(page(OFFICER, id).show()))
-        .contains(QUESTION, "Send the reply")
+        .contains(QUESTION, "hold any information?", "Send the reply")
         .doesNotContain("Withdraw");
     var file = new UploadedFormFile("Call log.txt", ByteString.utf8("Two calls."), false);
     assertThat(
             html(page(OFFICER, id, Map.of("file", file)).send(FormData.empty().with("reply", ""))))
-        .contains("Enter the reply", "Call log.txt");
-    assertThat(
-            page(OFFICER, id, Map.of("file", file))
-                .send(FormData.empty().with("reply", REPLY))
-                .getStatus())
+        .contains("Select yes if", "Call log.txt");
+    FormData yes = FormData.empty().with("holdsInformation", "yes");
+    assertThat(html(page(OFFICER, id).send(yes))).contains("or attach a file</a>");
+    assertThat(page(OFFICER, id, Map.of("file", file)).send(yes.with("reply", REPLY)).getStatus())
         .isEqualTo(303);
     assertThat(html(page(REVIEWER, id).show()))
-        .contains(REPLY, "Call log.txt")
+        .contains("Yes, we hold information.", REPLY, "Call log.txt")
         .doesNotContain("Restrict this");
 
     long other = seenBy(NURSE).all().get(0).id();
+    assertThat(html(page(NURSE, other).send(FormData.empty())))
+        .contains("Enter the reply")
+        .doesNotContain("hold any information?");
     assertThat(page(REVIEWER, other).send(FormData.empty().with("do", "withdraw")).getStatus())
         .isEqualTo(303);
     assertThat(html(page(NURSE, other).send(FormData.empty().with("reply", "Too late."))))

@@ -18,10 +18,12 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
@@ -31,6 +33,7 @@ import org.candour.deploy.PreviousRelease;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.ReviewStatus;
 import org.junit.jupiter.api.AutoClose;
@@ -45,6 +48,9 @@ class UnconfirmedNilReturnTest {
   private static final TenantUser UNIT = user("kent", "diane-whitlock");
   private static final TenantUser SCHOOL = user("kent", "joanna-reeve");
   private static final String STEP = "agency-summaries";
+
+  private static final String FOUND = "sent a nil return and then found information";
+  private static final String DETAILS = "Three missed appointments";
 
   @AutoClose private static final DemoFixture demo = DemoFixture.withPeople("kent");
 
@@ -76,6 +82,21 @@ class UnconfirmedNilReturnTest {
 
   private void execute(TenantUser user, QuestionCommand command) {
     done(service.execute(user, reference, command, NOW));
+  }
+
+  private Outcome<CaseQuestions> reply(Optional<Boolean> holds, String text, boolean restricted) {
+    long id =
+        questions(SCHOOL).stream()
+            .filter(AgencyQuestion::awaitsReply)
+            .findFirst()
+            .orElseThrow()
+            .id();
+    return service.execute(
+        SCHOOL,
+        reference,
+        new QuestionCommand.ReplyToQuestion(
+            id, text, List.of(), restricted, Optional.empty(), holds),
+        NOW);
   }
 
   private String onTheTab() {
@@ -113,7 +134,7 @@ class UnconfirmedNilReturnTest {
   }
 
   @Test
-  void is_unconfirmed_until_its_agency_answers_one_question() throws IOException {
+  void is_unconfirmed_until_its_agency_answers_no() throws IOException {
     mail();
     rename("Ruben Tolhurst");
     rename("Ruben Tollhurst");
@@ -130,13 +151,46 @@ class UnconfirmedNilReturnTest {
     AgencyQuestion question = questions(SCHOOL).get(0);
     assertThat(question.asked().answers()).as("the reason for the correction").isEmpty();
 
-    execute(
-        SCHOOL,
-        new QuestionCommand.ReplyToQuestion(
-            question.id(), "Still not known.", List.of(), true, Optional.empty()));
+    done(reply(Optional.of(false), "", false));
 
     assertThat(onTheTab()).isEqualTo("Nil return");
-    assertThat(report()).doesNotContain("unconfirmed");
+    assertThat(report()).contains("nil return").doesNotContain("unconfirmed", FOUND);
+  }
+
+  @Test
+  void gives_way_to_the_information_that_its_agency_then_finds() throws IOException {
+    rename("Ruben Tolhurst");
+    assertThat(reply(Optional.empty(), DETAILS, false)).isInstanceOf(Outcome.Refused.class);
+    assertThat(reply(Optional.of(true), " ", false)).isInstanceOf(Outcome.Refused.class);
+
+    done(reply(Optional.of(true), DETAILS, false));
+
+    assertThat(onTheTab()).isEqualTo("Information found later");
+    assertThat(report())
+        .contains(FOUND, DETAILS)
+        .doesNotContain("No information held", "1 nil return", "unconfirmed");
+    assertThat(pack())
+        .contains(FOUND, DETAILS)
+        .doesNotContain("No information held", "1 nil return", "unconfirmed");
+
+    rename("Ruben Tollhurst");
+    done(reply(Optional.of(false), "", false));
+    assertThat(report()).as("a later No takes nothing back").contains(FOUND, DETAILS);
+  }
+
+  @Test
+  void gives_way_to_a_restricted_reply_to_any_question_without_quoting_it() {
+    execute(
+        UNIT,
+        new QuestionCommand.AskQuestion(
+            Set.of("org-1"),
+            "Was he on roll?",
+            LondonTime.dayOf(demo.clock.instant()).plusDays(7)));
+    assertThat(reply(Optional.empty(), DETAILS, true)).isInstanceOf(Outcome.Refused.class);
+
+    done(reply(Optional.of(true), DETAILS, true));
+
+    assertThat(report()).contains(FOUND).doesNotContain("No information held", DETAILS);
   }
 
   @Test

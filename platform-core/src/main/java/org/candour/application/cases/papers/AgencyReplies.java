@@ -95,6 +95,18 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
                 + " unconfirmed, because the names or dates of birth to search for have since changed.");
   }
 
+  /**
+   * Names the agencies that found information after a nil return, for a paper with no row for each.
+   */
+  public Optional<String> foundLaterSentence() {
+    List<String> names =
+        replies.stream().filter(AgencyReply::isFoundLater).map(AgencyReply::name).toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Sentence.and(names) + " " + Sentence.uncapitalise(AgencyReturn.FOUND_LATER) + ".");
+  }
+
   /** Returns the agencies that sent nothing. */
   public List<AgencyReply> missing() {
     return replies.stream().filter(reply -> reply.kind() == AgencyReply.Kind.NOTHING).toList();
@@ -143,6 +155,9 @@ public record AgencyReplies(Step step, List<AgencyReply> replies) {
   private static AgencyReply.Kind kind(CaseView view, AgencyReturn from, Journal journal) {
     if (!from.status().isAnswered()) {
       return AgencyReply.Kind.NOTHING;
+    }
+    if (from.hasFoundInformation(journal)) {
+      return AgencyReply.Kind.FOUND_LATER;
     }
     if (from.status() == AgencyReturn.Status.NIL_RETURN) {
       return from.isUnconfirmed(journal)

@@ -28,11 +28,17 @@ public record AgencyReply(
     NIL_RETURN,
     /** Who the review is about has changed, and the agency has yet to search again. */
     UNCONFIRMED_NIL_RETURN,
+    /** It sent a nil return, and has since replied that it holds information. */
+    FOUND_LATER,
     NOTHING
   }
 
   public boolean isNil() {
     return kind == Kind.NIL_RETURN || kind == Kind.UNCONFIRMED_NIL_RETURN;
+  }
+
+  public boolean isFoundLater() {
+    return kind == Kind.FOUND_LATER;
   }
 
   /** Returns the note for the margin, such as "Return, 14 Jan 2027" or "Asked 4 Jan 2027". */
@@ -41,6 +47,7 @@ public record AgencyReply(
     return switch (kind) {
       case ANSWERS, ONLY_A_FILE -> "Return" + date.map(", "::concat).orElse("");
       case NIL_RETURN, UNCONFIRMED_NIL_RETURN -> date.orElse("");
+      case FOUND_LATER -> "Nil return" + date.map(", "::concat).orElse("");
       case NOTHING -> date.map("Asked "::concat).orElse("");
     };
   }
@@ -55,6 +62,7 @@ public record AgencyReply(
               ? "Sent a nil return."
               : "Replied “" + response + "”.";
       case UNCONFIRMED_NIL_RETURN -> "Sent a nil return, which is unconfirmed.";
+      case FOUND_LATER -> AgencyReturn.FOUND_LATER + ".";
       case NOTHING -> "No return had been received by " + LondonTime.format(by) + ".";
     };
   }

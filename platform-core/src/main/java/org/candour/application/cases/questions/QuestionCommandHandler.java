@@ -151,7 +151,13 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
         .ifPresent(name -> answers.put(QuestionReplied.GIVEN_BY, text(name)));
     events.add(
         new QuestionReplied(
-            asked.review(), asked.step(), asked.agency(), question.id(), attached, answers));
+            asked.review(),
+            asked.step(),
+            asked.agency(),
+            question.id(),
+            attached,
+            reply.holdsInformation(),
+            answers));
     if (reply.restricted() && question.awaitsReply()) {
       events.add(restriction(question, attached, true));
     }

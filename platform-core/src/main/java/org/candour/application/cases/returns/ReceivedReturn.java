@@ -181,9 +181,12 @@ public record ReceivedReturn(
 
   /** Returns the type of return that the agency chose; empty if the policy lists none. */
   public String response() {
-    String chosen =
-        of.duty().answers().isEmpty() ? "" : of.step().byAgency().getOrDefault(of.agency(), "");
+    String chosen = of.duty().answers().isEmpty() ? "" : of.response(Journal.of(view.history()));
     return isUnconfirmed() ? chosen + " (unconfirmed)" : chosen;
+  }
+
+  public boolean hasFoundInformation() {
+    return of.hasFoundInformation(Journal.of(view.history()));
   }
 
   public boolean isUnconfirmed() {

@@ -20,6 +20,7 @@ public sealed interface QuestionCommand extends Command {
    * @param uploads the tokens of the files that go with it
    * @param restricted whether the reply and its files are restricted
    * @param givenBy who gave it to the business unit; empty if the agency replies itself
+   * @param holdsInformation the agency's Yes or No, if the question asks for one
    */
   @Stored("ReplyToAgencyQuestion")
   @CommandLabel("Reply to a question")
@@ -28,7 +29,8 @@ public sealed interface QuestionCommand extends Command {
       String text,
       List<String> uploads,
       boolean restricted,
-      Optional<String> givenBy)
+      Optional<String> givenBy,
+      Optional<Boolean> holdsInformation)
       implements QuestionCommand {}
 
   /** Restricts a reply and its files, or lifts the restriction. */

@@ -158,7 +158,7 @@ record PackSummary(
   private List<Passage> returns(AgencyReplies kind, Map<String, Integer> pages) {
     Optional<Integer> page =
         kind.replies().stream()
-            .filter(reply -> !reply.isNil())
+            .filter(reply -> !reply.isNil() && !reply.isFoundLater())
             .flatMap(reply -> partOf(reply).stream())
             .map(part -> pages.get(part.key()))
             .filter(Objects::nonNull)
@@ -178,6 +178,7 @@ record PackSummary(
             names ->
                 passages.add(
                     new Passage.Words("Withdrawn after the pack was created: " + names + ".")));
+    kind.foundLaterSentence().map(Passage.Urgent::new).ifPresent(passages::add);
     kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
     kind.missingSentence(LondonTime.dayOf(made)).map(Passage.Urgent::new).ifPresent(passages::add);
     return passages;

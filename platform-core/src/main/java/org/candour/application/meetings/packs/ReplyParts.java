@@ -43,7 +43,7 @@ record ReplyParts(PackReviewSnapshot snapshot) {
                 row("Question", question.text().orElseThrow()),
                 row(
                     "Reply",
-                    question.replyText().orElse("This reply is withheld from this copy.")));
+                    question.wholeReply().orElse("This reply is withheld from this copy.")));
     String agency = snapshot.agency(question.agency());
     String day = LondonTime.format(question.repliedOn().orElseThrow());
     List<Passage> passages =

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
@@ -305,6 +306,11 @@ record ReviewPartsBuilder(
             outcome ->
                 (rows.isEmpty() && !hasWithheldAnswers(source))
                     || !goesWithoutSaying(source, outcome))
+        .map(
+            outcome ->
+                isSoInPack(source, AgencyReturn::hasFoundInformation)
+                    ? AgencyReturn.FOUND_LATER
+                    : outcome)
         .ifPresent(
             outcome ->
                 rows.add(
@@ -439,7 +445,12 @@ record ReviewPartsBuilder(
     }
 
     if (isNilReturn(source)) {
-      return (isUnconfirmed(source) ? "Unconfirmed nil return from " : "Nil return from ")
+      if (isSoInPack(source, AgencyReturn::hasFoundInformation)) {
+        return "Earlier nil return from " + agency.get();
+      }
+      return (isSoInPack(source, AgencyReturn::isUnconfirmed)
+              ? "Unconfirmed nil return from "
+              : "Nil return from ")
           + agency.get();
     }
     return isReturn(source) ? "Return from " + agency.get() : agency.get() + ": " + name;
@@ -453,7 +464,8 @@ record ReviewPartsBuilder(
     return !step.questions().isEmpty() && snapshot.review().type().asksForReturn(step);
   }
 
-  private boolean isUnconfirmed(PaperSource source) {
+  /** Tests a return against the entries that there were when the pack was created. */
+  private boolean isSoInPack(PaperSource source, BiPredicate<AgencyReturn, Journal> test) {
     Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
     return snapshot
         .review()
@@ -461,7 +473,7 @@ record ReviewPartsBuilder(
         .flatMap(
             step ->
                 source.agency().map(agency -> new AgencyReturn(snapshot.review(), step, agency)))
-        .filter(sent -> sent.isUnconfirmed(journal))
+        .filter(sent -> test.test(sent, journal))
         .isPresent();
   }
 

@@ -62,7 +62,7 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
     if (!text.isEmpty() && written.add(reply.agency())) {
       body.addAll(ReportText.markdown(text).passages());
     }
-    if (body.isEmpty() || reply.isNil()) {
+    if (body.isEmpty() || reply.isNil() || reply.isFoundLater()) {
       body.add(0, new Passage.Words(sentence));
     }
     return body;

@@ -16,6 +16,7 @@ import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
 
 /**
@@ -70,6 +71,11 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
       if (step.step() instanceof Step.Obligation duty
           && record.review().type().asksForReturn(duty)) {
         for (String agency : step.agencies()) {
+          if (new AgencyReturn(record.review(), step, agency)
+              .hasFoundInformation(record.journal())) {
+            add.accept(agency, AgencyReturn.FOUND_LATER);
+            continue;
+          }
           Optional<String> reason =
               reasonForNoReturn(duty, Optional.ofNullable(step.byAgency().get(agency)));
           reason.ifPresentOrElse(

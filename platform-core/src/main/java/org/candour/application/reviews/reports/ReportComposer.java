@@ -330,6 +330,7 @@ final class ReportComposer {
     if (section.template().shows().contains(ReportTemplate.Listing.AGENCIES)) {
       for (AgencyReplies kind : material.replies()) {
         passages.add(new Passage.Note(kind.sentence()));
+        kind.foundLaterSentence().map(Passage.Note::new).ifPresent(passages::add);
         kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
         kind.missingSentence(material.day()).map(Passage.Urgent::new).ifPresent(passages::add);
       }

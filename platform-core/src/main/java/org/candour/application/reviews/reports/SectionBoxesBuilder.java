@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.AgencyReply;
 import org.candour.application.common.sections.Markdown;
@@ -17,6 +18,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.reports.ReviewAnswer;
@@ -121,10 +123,12 @@ record SectionBoxesBuilder(
   private ReportBox agency(AgencyReply reply, ReportText text) {
     String id = ReportBoxIds.ofAgency(reply.agency());
     String recorded =
-        involvement().keySet().stream()
-            .filter(answer -> answer.source().equals(reply.name()))
-            .filter(answer -> SuggestedRecommendations.isSomething(answer.text()))
-            .map(this::copy)
+        Stream.concat(
+                involvement().keySet().stream()
+                    .filter(answer -> answer.source().equals(reply.name()))
+                    .filter(answer -> SuggestedRecommendations.isSomething(answer.text()))
+                    .map(this::copy),
+                repliesBesideNilReturn(reply.agency()))
             .collect(Collectors.joining("\n\n"));
     Optional<JournalEntry> edit = Optional.ofNullable(material.status().edits().get(section.id()));
     boolean inText =
@@ -144,6 +148,21 @@ record SectionBoxesBuilder(
         recorded,
         files(reply),
         Map.of());
+  }
+
+  /** Returns what an agency with a nil return has said in reply to questions, other than No. */
+  private Stream<String> repliesBesideNilReturn(String agency) {
+    ReviewRecord record = material.record();
+    return record.answers().returns(material.template()).stream()
+        .filter(sent -> sent.agency().equals(agency) && sent.isNil())
+        .flatMap(
+            sent ->
+                AgencyQuestion.in(record.journal(), record.view().assessment()).stream()
+                    .filter(question -> question.isAbout(sent.key(), agency)))
+        .filter(question -> question.holdsInformation().orElse(true))
+        .flatMap(question -> question.replyText().stream())
+        .filter(text -> !text.isBlank())
+        .map(text -> material.restricted().withholdFrom(Markdown.escape(text)));
   }
 
   /** Text that was saved for the whole section has a paragraph for each agency that it kept. */

@@ -98,8 +98,9 @@ record ReviewerAgenciesBuilder(
 
   private Cell received(ReceivedReturn sent) {
     int events = sent.answers().stream().mapToInt(answer -> answer.events().size()).sum();
+    String label = sent.of().isNil() ? sent.of().status().label() : "Read";
     return Cell.of(
-        sent.of().status() == AgencyReturn.Status.NIL_RETURN ? sent.of().status().label() : "Read",
+        sent.hasFoundInformation() ? AgencyReturn.FOUND_LATER_LABEL : label,
         ReturnUrls.of(view(), sent.of()),
         events == 0 ? "" : Plural.groupedCount(events, "event"));
   }

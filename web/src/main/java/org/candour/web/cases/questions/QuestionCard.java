@@ -43,7 +43,7 @@ public record QuestionCard(
         asked(question, view),
         question.text().orElse("You cannot read this question."),
         question.reply().map(reply -> replied(question, reply, view)).orElse(""),
-        question.reply().isEmpty() ? "" : question.replyText().orElse(withheld),
+        question.reply().isEmpty() ? "" : question.wholeReply().orElse(withheld),
         restricted && question.replyText().isPresent());
   }
 

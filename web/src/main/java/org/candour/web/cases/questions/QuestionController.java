@@ -42,8 +42,13 @@ public class QuestionController extends AbstractPageController {
   private static final int MAX_BYTES = 25 * 1024 * 1024;
 
   private static final String FILE = "file";
-  private static final Control<String> REPLY =
-      Control.narrative("reply", "The reply").required("Enter the reply");
+  private static final Control<String> REPLY = Control.narrative("reply", "The reply");
+  private static final Control<Boolean> HOLDS =
+      Control.choice(
+          QuestionEvent.QuestionReplied.HOLDS_INFORMATION,
+          List.of(true, false),
+          held -> held ? "yes" : "no",
+          "Select yes if the agency holds any information");
   private static final Control<String> GIVEN_BY =
       Control.text(QuestionEvent.QuestionReplied.GIVEN_BY);
   private static final Control<Boolean> RESTRICTED = Control.checkbox("restricted");
@@ -93,7 +98,7 @@ public class QuestionController extends AbstractPageController {
       throws IOException {
     Optional<UploadedFormFile> file = UploadedFormFile.of(request);
     if (file.isEmpty()) {
-      return reply(flow, data);
+      return reply(questions, flow, data);
     }
     if (file.get().tooLarge()) {
       return flow.reject(
@@ -107,7 +112,7 @@ public class QuestionController extends AbstractPageController {
                 file.get().name(), new ByteArrayInputStream(file.get().content().array())));
     return flow(questions)
         .refusalsAt(FILE)
-        .after(data, held, kept -> reply(flow, with(data, kept)));
+        .after(data, held, kept -> reply(questions, flow, with(data, kept)));
   }
 
   private static FormData with(FormData data, HeldFile file) {
@@ -116,11 +121,13 @@ public class QuestionController extends AbstractPageController {
     return data.with(UPLOADS.name(), tokens);
   }
 
-  private Response reply(FormFlow flow, FormData data) {
+  private Response reply(CaseQuestions questions, FormFlow flow, FormData data) {
     if (data.is("go", "attach")) {
       return flow.show(data);
     }
-    return flow.controls(REPLY, GIVEN_BY, RESTRICTED, UPLOADS)
+    boolean asked = found(questions.find(id)).asksWhetherHeld(questions.view().assessment());
+    Control<Boolean> holds = HOLDS.onlyIf(sent -> asked);
+    return flow.controls(holds, words(asked, data), GIVEN_BY, RESTRICTED, UPLOADS)
         .submit(
             data,
             options ->
@@ -129,12 +136,23 @@ public class QuestionController extends AbstractPageController {
                     reference,
                     new QuestionCommand.ReplyToQuestion(
                         id,
-                        REPLY.get(data),
+                        REPLY.find(data).orElse(""),
                         data.all(UPLOADS.name()),
                         RESTRICTED.find(data).orElse(false),
-                        GIVEN_BY.find(data)),
+                        GIVEN_BY.find(data),
+                        holds.find(data)),
                     options),
             after -> back(after, FlashMessage.QUESTION_REPLIED));
+  }
+
+  /** A No needs no words, and nor does a Yes that comes with a file. */
+  private static Control<String> words(boolean asksWhetherHeld, FormData data) {
+    if (!asksWhetherHeld) {
+      return REPLY.required("Enter the reply");
+    }
+    return HOLDS.find(data).orElse(false) && UPLOADS.find(data).isEmpty()
+        ? REPLY.required("Enter the information, or attach a file")
+        : REPLY;
   }
 
   private Response run(

@@ -30,6 +30,7 @@ public record QuestionPage(
     List<Link> files,
     boolean canReply,
     boolean onBehalf,
+    boolean asksWhetherHeld,
     List<Question.Pick> held,
     Map<String, String> actions) {
 
@@ -55,6 +56,7 @@ public record QuestionPage(
         files(view, question),
         questions.canReply(question),
         view.caller().canActForOthers(),
+        question.asksWhetherHeld(view.assessment()),
         held.stream().map(file -> new Question.Pick(file.token(), file.name(), true)).toList(),
         actions);
   }

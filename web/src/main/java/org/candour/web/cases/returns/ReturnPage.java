@@ -302,6 +302,9 @@ public record ReturnPage(
         + " on "
         + sent.when().displayText()
         + "."
+        + (view.agencyReturn().hasFoundInformation(Journal.of(view.inCase().history()))
+            ? " The agency then found information."
+            : "")
         + sent.read()
             .map(at -> " The decision-makers first read it on " + LondonTime.format(at) + ".")
             .orElse("");

@@ -21,6 +21,7 @@ public record ReturnRow(
     boolean moreTimeRequested,
     boolean inAudit,
     boolean unconfirmed,
+    boolean foundLater,
     String detail,
     String note,
     Actions actions) {
@@ -45,6 +46,9 @@ public record ReturnRow(
       return "Not yet received";
     }
 
+    if (foundLater) {
+      return AgencyReturn.FOUND_LATER_LABEL;
+    }
     if (unconfirmed) {
       return "Unconfirmed nil return";
     }

@@ -196,7 +196,9 @@ public record ReturnsPageBuilder(
   private String summary(ReceivedReturn sent) {
     List<String> parts = new ArrayList<>(List.of(brief(sent.entry().happened().day())));
     int events = sent.answers().stream().mapToInt(answer -> answer.events().size()).sum();
-    if (sent.of().status() == AgencyReturn.Status.NIL_RETURN) {
+    if (sent.hasFoundInformation()) {
+      parts.add("nil return, then found information");
+    } else if (sent.of().status() == AgencyReturn.Status.NIL_RETURN) {
       parts.add(sent.isUnconfirmed() ? "unconfirmed nil return" : "nil return");
     }
     if (events > 0) {
@@ -259,7 +261,7 @@ public record ReturnsPageBuilder(
     if (closure.isPresent()) {
       note = ((ReturnEvent) closure.get().event()).text(ReturnEvent.REASON).orElse("");
     } else if (of.status().isAnswered()) {
-      note = of.step().byAgency().getOrDefault(of.agency(), "");
+      note = of.response(journal());
     } else {
       note = asked.map(day -> "Asked for " + brief(day)).orElseGet(() -> lastContact(of));
     }
@@ -271,6 +273,7 @@ public record ReturnsPageBuilder(
         asked.isPresent(),
         of.review().type().audit().isPresent(),
         of.isUnconfirmed(journal()),
+        of.hasFoundInformation(journal()),
         settled
             .map(entry -> (closure.isPresent() ? "Closed " : "") + brief(entry.happened().day()))
             .orElseGet(() -> due(of)),
