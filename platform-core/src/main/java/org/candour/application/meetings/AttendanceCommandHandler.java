@@ -80,6 +80,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   private Optional<String> agency(PersonId person) {
     return work.change().data().appointments().heldBy(person, LondonTime.dayOf(work.now())).stream()
         .map(Appointment::agency)
+        .filter(agency -> !agency.equals(Appointment.NO_AGENCY))
         .findFirst();
   }
 

@@ -59,7 +59,12 @@ record MeetingSeats(Register register, Body body, Appointments appointments, Loc
   }
 
   private String shownAs(Arrived arrived, Set<String> posts) {
-    Optional<String> post = posts.stream().sorted().map(register::postName).findFirst();
+    Optional<String> post =
+        posts.stream()
+            .sorted()
+            .findFirst()
+            .or(() -> appointments.firstReviewRoleOf(arrived.person(), day))
+            .map(register::postName);
     Optional<String> agency = arrived.agency().map(register::agencyName);
     return post.map(
             postName ->

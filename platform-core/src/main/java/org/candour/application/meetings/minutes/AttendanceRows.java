@@ -131,6 +131,7 @@ record AttendanceRows(MinutesGenerator of) {
     Appointments appointments = of.bodyFile().appointments();
     return of.name(invitee.person())
         + role(
+            invitee.person(),
             appointments.postsOf(invitee.person(), day()),
             appointments.agenciesOf(invitee.person(), day()).stream().sorted().findFirst())
         + invitee
@@ -142,13 +143,18 @@ record AttendanceRows(MinutesGenerator of) {
   }
 
   private String role(Attendee attendee) {
-    return role(attendee.posts(), attendee.agency());
+    return role(attendee.person(), attendee.posts(), attendee.agency());
   }
 
   /** Returns what follows a name: the post, and the agency unless the post names it. */
-  private String role(Set<String> posts, Optional<String> agency) {
+  private String role(PersonId person, Set<String> posts, Optional<String> agency) {
     Register register = of.bodyFile().frameworks().on(day()).orElseThrow().register();
-    Optional<String> post = posts.stream().sorted().findFirst().map(register::postName);
+    Optional<String> post =
+        posts.stream()
+            .sorted()
+            .findFirst()
+            .or(() -> of.bodyFile().appointments().firstReviewRoleOf(person, day()))
+            .map(register::postName);
     Optional<String> employer =
         agency
             .map(register::agencyName)

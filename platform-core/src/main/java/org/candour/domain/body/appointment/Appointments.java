@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -101,6 +102,11 @@ public final class Appointments {
       }
     }
     return Collections.unmodifiableSet(posts);
+  }
+
+  /** Returns the first of a person's roles in single reviews, to describe someone with no post. */
+  public Optional<String> firstReviewRoleOf(PersonId person, LocalDate day) {
+    return reviewRolesOf(person, day).stream().map(HoldsReviewRole::post).sorted().findFirst();
   }
 
   /** Returns the agencies a person represents on a day. */

@@ -39,6 +39,7 @@ import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatTerms;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -116,6 +117,43 @@ class MinutesTest {
 
   private static String text(MinutesView view) {
     return MinutesPaper.of(view).passages().toString();
+  }
+
+  @Test
+  void list_a_reviewer_with_no_agency_as_in_attendance_and_give_her_no_seat(TestStore db) {
+    Fixture held = Fixture.on(db);
+    String meeting = held.decided().meeting();
+    held.at().appoint("rita", Appointment.NO_AGENCY, "review", Optional.of("reviewer"));
+    PanelFixture.refused(
+        held.at()
+            .casework()
+            .meetings()
+            .execute(
+                held.at().user("manager"),
+                "panel",
+                meeting,
+                DecidedCase.arrives("rita", AttendanceClass.MEMBER, MeetingMode.IN_ROOM),
+                CommandOptions.now()));
+
+    List<Attendee> present =
+        held.at()
+            .execute(
+                meeting,
+                DecidedCase.arrives("rita", AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM))
+            .status()
+            .present();
+
+    assertThat(present)
+        .contains(
+            Attendee.guest(
+                new PersonId("rita"),
+                Optional.empty(),
+                AttendanceClass.IN_ATTENDANCE,
+                MeetingMode.IN_ROOM,
+                "reviewer"));
+    assertThat(text(held.seenBy("manager")))
+        .containsSubsequence("In attendance", "rita, reviewer")
+        .doesNotContain("No agency");
   }
 
   @Test
