@@ -260,6 +260,9 @@ public record BrowserUser(Page page, String partnership) {
     for (String agency : agencies) {
       page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
     }
+    if (page.getByText("Your policy sets no deadline").count() > 0) {
+      date("due", weekdaysAgo(0).plusWeeks(4));
+    }
     press("Request returns");
     assertShows("Returns requested");
   }

@@ -112,11 +112,15 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
 
   FormFlow addChecks(FormFlow flow) {
     return flow.check(data -> checkRecipients())
-        .controls(DUE, PERIOD_FROM, PERIOD_TO)
+        .controls(dueDate(), PERIOD_FROM, PERIOD_TO)
         .check(data -> checkDueDateIsOpen())
         .check(data -> checkAnswers())
         .controls(MESSAGE, REASON)
         .eachRefusal(this::toError);
+  }
+
+  Control<LocalDate> dueDate() {
+    return target.needsDueDate() ? DUE.required("Enter the date when the returns are due") : DUE;
   }
 
   private List<FieldError> checkRecipients() {

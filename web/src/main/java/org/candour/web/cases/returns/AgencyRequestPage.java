@@ -28,6 +28,7 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param returnQuestions what the agencies will be asked
  * @param parentAgencies the agencies that a new organisation can come under
  * @param takesDueDate whether the user sets the due date
+ * @param needsDueDate whether the user must set it, because the policy sets none
  * @param questions the questions of the step that the request completes
  * @param mailServer whether emails are sent
  */
@@ -47,6 +48,7 @@ public record AgencyRequestPage(
     List<OrganisationFields> newOrganisations,
     List<Option> parentAgencies,
     boolean takesDueDate,
+    boolean needsDueDate,
     List<Question> questions,
     boolean mailServer) {
 
@@ -82,6 +84,7 @@ public record AgencyRequestPage(
         request.organisationSlots(),
         parentAgencies,
         target.takesDueDate(),
+        target.needsDueDate(),
         target.questions(request.facts()).stream()
             .map(question -> Question.of(question, form, errors))
             .toList(),

@@ -131,9 +131,27 @@ record RequestTarget(
       return national.isPresent()
           || review.type().audit().filter(AuditRules::hasSubjects).isPresent();
     }
-    return step.stream()
-        .flatMap(status -> status.step().limits().stream())
-        .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase);
+    return needsDueDate()
+        || step.stream()
+            .flatMap(status -> status.step().limits().stream())
+            .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase);
+  }
+
+  /** Returns whether the agencies will have no due date unless the request gives one. */
+  boolean needsDueDate() {
+    return !review.type().isMatter()
+        && dueDate().isEmpty()
+        && step.filter(status -> !status.step().isReplaced())
+            .filter(
+                status ->
+                    status.step().limits().stream()
+                        .noneMatch(limit -> !limit.target() && limit.shape().hasDeadline()))
+            .filter(
+                status ->
+                    status.step().limits().isEmpty()
+                        || status.step().limits().stream()
+                            .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase))
+            .isPresent();
   }
 
   /** Returns what has to happen before the request can go out; empty if nothing does. */

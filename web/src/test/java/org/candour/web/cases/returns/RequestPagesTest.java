@@ -194,6 +194,29 @@ class RequestPagesTest {
   }
 
   @Test
+  void ask_first_for_a_due_date_only_if_the_policy_sets_none() {
+    CaseView open = CasePageFixture.withStep("mk-together", "imrs-returned").advance().view();
+    RequestTarget undated =
+        RequestTarget.of(open, open.assessment().reviews().get(0), "imrs-returned");
+    FormData blank = formData("agencies", "tvp");
+    AgencyRequestForm form = new AgencyRequestForm(undated, open.assessment().facts(), blank);
+
+    assertThat(
+            rendered(
+                "returns/ask.vm", AgencyRequestPage.of(open, form, List.of(), true, List.of())))
+        .containsSubsequence("When are the returns due?", "Add a school")
+        .doesNotContainPattern("returns due\\?\\s*(<[^>]*>)?\\s*\\(optional");
+    assertThat(form.dueDate().error(blank)).isPresent();
+
+    CaseView dated = CasePageFixture.rapidReview().advance().view();
+    assertThat(
+            new AgencyRequestForm(target(dated), dated.assessment().facts(), blank)
+                .dueDate()
+                .error(blank))
+        .isEmpty();
+  }
+
+  @Test
   void give_the_time_allowed_if_it_counts_from_the_request() {
     Framework dudley = BundledFrameworks.framework(new PartnershipId("dudley"));
     CaseView view =
