@@ -318,8 +318,8 @@ class ReviewerAppointmentTest {
     demo.packPdfs.run("node", true);
     assertThat(mail())
         .filteredOn(mail -> mail.person().equals(REVIEWER.person()))
-        .extracting(RenderedMail::subject)
-        .anyMatch(subject -> subject.startsWith("Papers ready"));
+        .anyMatch(mail -> mail.subject().startsWith("Papers ready"))
+        .noneMatch(mail -> mail.items().toString().contains("deputy"));
     assertThat(pack(MANAGER, target)).contains(other);
     assertThat(pack(REVIEWER, target))
         .contains(reference)

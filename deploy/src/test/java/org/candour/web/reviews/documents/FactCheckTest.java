@@ -168,7 +168,14 @@ class FactCheckTest {
 
   private String page(String person, FormData data) {
     DocumentsView all = documents(person);
-    DocumentPage view = DocumentPage.of(all, report(person), List.of(), namesFound(person), "");
+    DocumentPage view =
+        DocumentPage.of(
+            all,
+            report(person),
+            List.of(),
+            namesFound(person),
+            "",
+            () -> review.casework.home().contact(review.user(person), reference));
     Page page = CaseHeader.subpage(all.caseView(), view.name());
     return RenderedPages.render(
         "documents/document.vm", page, view, new FormView(data, List.of(), ""));
@@ -243,7 +250,8 @@ class FactCheckTest {
     assertThat(tasks("pia")).contains(Task.Kind.CHECK_FACTS);
     assertThat(List.of(downloads("pat", 1), downloads("pat", 2))).containsExactly(false, true);
     assertThat(page("sue"))
-        .contains("Reply by 12 June 2026", "Check Marlowe.", ">No comments<")
+        .contains("Reply by 12 June 2026", ">No comments<", "Questions? ")
+        .containsSubsequence("Message sent with the draft", "Check Marlowe.")
         .doesNotContain("name check");
 
     done(comment("pat", 2, "We came on Tuesday."));
@@ -258,7 +266,9 @@ class FactCheckTest {
     assertThat(page("pia"))
         .contains("We came on Tuesday.", "Corrected the day.")
         .doesNotContain("Hill School");
-    assertThat(page("rae")).containsSubsequence("Police", "1 comment", "Hill School", "Waiting");
+    assertThat(page("rae"))
+        .containsSubsequence("Police", "1 comment", "Hill School", "Waiting")
+        .doesNotContain("Questions? ");
     assertThat(page("sue") + review.view(review.user("sue"), reference).history())
         .doesNotContain("Tuesday", "Corrected", "Quillon", "Police", "police");
 

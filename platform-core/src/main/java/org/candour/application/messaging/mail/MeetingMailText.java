@@ -9,7 +9,7 @@ import org.candour.engine.meetings.MeetingStatus;
 /** Words the emails about a meeting. They name no case, because every invitee receives them. */
 final class MeetingMailText {
   private static final String APOLOGIES =
-      "If you cannot attend, send your apologies on the meeting page and name a deputy.";
+      "If you cannot attend, send your apologies on the meeting page.";
 
   static final String CASES =
       "Check the cases on the agenda. If you know the people involved or have worked with them, declare this before the meeting.";

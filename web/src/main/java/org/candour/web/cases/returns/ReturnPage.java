@@ -19,6 +19,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.DefaultReturnQuestion;
 import org.candour.domain.pathway.Step;
@@ -137,8 +138,19 @@ public record ReturnPage(
    * An attachment.
    *
    * @param removeUrl the URL at which its uploader can withdraw it; empty for other users
+   * @param document the document whose card shows it; empty if it is listed with the other files
    */
-  public record FileLine(String name, String href, String by, String removeUrl) {}
+  public record FileLine(String name, String href, String by, String removeUrl, String document) {}
+
+  /** Returns the files that a document's card shows or, for an empty id, all the others. */
+  public List<FileLine> filesOf(String document) {
+    return files.stream().filter(file -> file.document().equals(document)).toList();
+  }
+
+  /** Returns whether the agency has attached a document, and so has something to report. */
+  public boolean hasDocument() {
+    return documents.uploads().stream().anyMatch(upload -> !upload.attached().isEmpty());
+  }
 
   /** Builds the page with one page of a long chronology that has been sent. */
   static ReturnPage of(
@@ -152,19 +164,21 @@ public record ReturnPage(
     ReturnLocator locator = view.locator();
     String address = CaseHeader.url(view.inCase().caller(), locator.reference());
 
-    return new ReturnPage(
-        request(view, now),
-        new Links(url(view), address, address + "/history"),
-        draft(new ReturnForm(view, formData), unsent, errors),
-        ManagerApprovalPanel.of(view),
-        files.stream().map(file -> fileLine(view, file, address)).toList(),
+    StepDocuments documents =
         StepDocuments.of(
             view.inCase(),
             locator.review(),
             locator.step(),
             List.of(locator.agency()),
             url(view),
-            errors),
+            errors);
+    return new ReturnPage(
+        request(view, now),
+        new Links(url(view), address, address + "/history"),
+        draft(new ReturnForm(view, formData), unsent, errors),
+        ManagerApprovalPanel.of(view),
+        files.stream().map(file -> fileLine(view, file, address, documents)).toList(),
+        documents,
         view.sent().map(sent -> sent(view, sent)).orElse(""),
         view.canWithdraw(),
         ReceivedReturn.of(view.inCase(), view.agencyReturn(), files)
@@ -234,9 +248,22 @@ public record ReturnPage(
         .toList();
   }
 
-  private static FileLine fileLine(ReturnView view, FileView file, String address) {
+  private static FileLine fileLine(
+      ReturnView view, FileView file, String address, StepDocuments documents) {
     String href = file.state() == FileView.State.OPENS ? address + Urls.of("files", file.id()) : "";
-    return new FileLine(file.name(), href, file.by(), withdrawUrl(view, file, address));
+    String document =
+        view.inCase().history().stream()
+            .filter(entry -> entry.sequence() == file.sequence())
+            .flatMap(
+                entry ->
+                    entry.event() instanceof FileEvent.FileAttached attached
+                        ? attached.document().stream()
+                        : Stream.empty())
+            .map(FileEvent.VersionOf::id)
+            .filter(id -> documents.uploads().stream().anyMatch(card -> card.document().equals(id)))
+            .findFirst()
+            .orElse("");
+    return new FileLine(file.name(), href, file.by(), withdrawUrl(view, file, address), document);
   }
 
   private static String withdrawUrl(ReturnView view, FileView file, String address) {

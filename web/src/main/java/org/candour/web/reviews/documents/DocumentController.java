@@ -19,6 +19,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
@@ -49,6 +50,7 @@ public class DocumentController extends AbstractTaskController {
   private static final Control<String> TEXT = Control.text("text");
 
   @Inject DocumentService documentService;
+  @Inject HomeService homeService;
 
   @PathParam("document")
   String document = "";
@@ -177,7 +179,8 @@ public class DocumentController extends AbstractTaskController {
             shown,
             missing,
             documentService.namesFound(documents, shown).orElse(List.of()),
-            form.value("version"));
+            form.value("version"),
+            () -> homeService.contact(user(), reference));
     return new FormPage("documents/document.vm", CaseHeader.subpage(view, page.name()), page);
   }
 

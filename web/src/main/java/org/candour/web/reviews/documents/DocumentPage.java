@@ -3,6 +3,8 @@ package org.candour.web.reviews.documents;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
@@ -89,7 +91,8 @@ public record DocumentPage(
       DocumentView document,
       List<String> missingSections,
       List<String> namesFound,
-      String chosenVersion) {
+      String chosenVersion,
+      Supplier<Optional<BusinessUnitContact>> contact) {
     CaseView view = all.caseView();
     ReviewStatus review = view.assessment().review(document.review()).orElseThrow();
     String url = DocumentUrls.page(view, document.review(), document.document().id());
@@ -128,7 +131,7 @@ public record DocumentPage(
             .filter(comment -> comment.event().nothing())
             .map(comment -> by(all, comment))
             .toList(),
-        FactCheckSection.of(all, document));
+        FactCheckSection.of(all, document, contact));
   }
 
   private static boolean isDraft(DocumentView.Version version) {

@@ -2,6 +2,9 @@ package org.candour.web.reviews.documents;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.application.reviews.documents.FactCheckView;
@@ -12,19 +15,26 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.FactChecks;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.common.ContactCard;
 
 /**
  * The fact check on a document's page. A list of at most one element represents an optional part.
  *
  * @param requests what the user's own agency was asked
+ * @param contact whom to ask about those requests
  * @param rows where each agency stands; empty for someone who sees only their own
  * @param proposed the proposal that is waiting, as a sentence; empty if there is none
  * @param declined why the last proposal was not sent; empty unless it was declined
  */
 public record FactCheckSection(
-    List<Request> requests, List<Row> rows, String proposed, String declined, List<SendForm> form) {
+    List<Request> requests,
+    List<ContactCard> contact,
+    List<Row> rows,
+    String proposed,
+    String declined,
+    List<SendForm> form) {
   public static final FactCheckSection NONE =
-      new FactCheckSection(List.of(), List.of(), "", "", List.of());
+      new FactCheckSection(List.of(), List.of(), List.of(), "", "", List.of());
 
   /** A request to the user's agency. */
   public record Request(String summary, String message) {}
@@ -39,7 +49,8 @@ public record FactCheckSection(
    */
   public record SendForm(int version, List<Option> agencies, boolean sends) {}
 
-  static FactCheckSection of(DocumentsView all, DocumentView document) {
+  static FactCheckSection of(
+      DocumentsView all, DocumentView document, Supplier<Optional<BusinessUnitContact>> contact) {
     FactCheckView view = document.factCheck();
     Framework framework = all.caseView().framework();
     List<Option> agencies =
@@ -47,11 +58,14 @@ public record FactCheckSection(
             .map(id -> new Option(id, FrameworkNames.agency(framework, id)))
             .sorted(Comparator.comparing(Option::label))
             .toList();
-    return new FactCheckSection(
+    List<Request> requests =
         view.checks().stream()
             .filter(shown -> shown.own() && !document.mayManage())
             .map(shown -> request(shown, framework))
-            .toList(),
+            .toList();
+    return new FactCheckSection(
+        requests,
+        requests.isEmpty() ? List.of() : ContactCard.of(contact.get()),
         all.onlyChecksFacts(document)
             ? List.of()
             : view.checks().stream().map(shown -> row(shown, framework)).toList(),

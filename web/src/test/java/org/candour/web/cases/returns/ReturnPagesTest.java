@@ -24,6 +24,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -316,6 +317,53 @@ class ReturnPagesTest {
           entry.metadata().by().person().equals(view.caller().user().person()),
           html.contains("/history/" + entry.sequence() + "/correct?field=withdrawn"));
     }
+  }
+
+  @Test
+  void list_an_attached_document_once_and_offer_a_nil_return_only_after_the_form() {
+    CasePageFixture fixture = CasePageFixture.withStep("mk-together", "imrs-returned").advance();
+    assertThat(managementReviewPage(fixture.view(), List.of()))
+        .containsSubsequence("Send a nil return", "What your agency knows");
+
+    FileView notes = file(0);
+    CaseView view =
+        fixture
+            .with(
+                new FileEvent.FileAttached(
+                    Optional.of("review-1"),
+                    Optional.of("imrs-returned"),
+                    Optional.of(involved(fixture.view())),
+                    notes.file(),
+                    Map.of(
+                        AttachedFile.NAME,
+                        new Value.Text(notes.name()),
+                        AttachedFile.HASH,
+                        new Value.Text("0".repeat(64))),
+                    Optional.of(FileEvent.VersionOf.next("management-review"))))
+            .view();
+
+    assertThat(managementReviewPage(view, List.of(file(view.history().size()))))
+        .containsOnlyOnce("\">Notes.txt")
+        .containsOnlyOnce("Send a nil return")
+        .containsSubsequence(">Remove<", "What your agency knows", "Send a nil return");
+  }
+
+  private static String involved(CaseView view) {
+    return view.assessment().reviews().get(0).namedOn().keySet().iterator().next();
+  }
+
+  private static String managementReviewPage(CaseView view, List<FileView> files) {
+    StepStatus step = view.assessment().reviews().get(0).step("imrs-returned").orElseThrow();
+    return rendered(
+        "returns/return.vm",
+        ReturnPage.of(
+            ReturnViewFixture.of(view, step, involved(view)),
+            files,
+            UnsentDrafts.NONE,
+            FormData.empty(),
+            List.of(),
+            CasePageFixture.NOW,
+            1));
   }
 
   private static FileView file(long sequence) {
