@@ -13,11 +13,13 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
-record DutyStatusReader(ReviewJournalIndex review, Register register, Facts facts) {
+record DutyStatusReader(
+    ReviewType type, ReviewJournalIndex review, Register register, Facts facts) {
 
   /** Returns the status of a duty that has been completed. */
   Optional<StepStatus> recorded(Step.Obligation step) {
@@ -44,7 +46,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
 
   /** Returns the agencies that owe an individual answer. */
   private Set<String> asked(Step.Obligation step, Owner.ByAgency each) {
-    return new AskedAgencies(review, register).of(step, each);
+    return new AskedAgencies(type, review, register).of(step, each);
   }
 
   /** Returns whether any asked agency has yet to answer. */

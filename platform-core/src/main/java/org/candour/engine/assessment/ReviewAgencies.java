@@ -33,7 +33,8 @@ public record ReviewAgencies(CaseFile caseFile, Instant knownAt, ReviewStatus re
                 index()
                     .map(
                         index ->
-                            new AskedAgencies(index.reopened(review.type()), version.register())))
+                            new AskedAgencies(
+                                review.type(), index.reopened(review.type()), version.register())))
         .ifPresent(asked -> agencies.addAll(asked.of(status.step(), each)));
     return agencies;
   }

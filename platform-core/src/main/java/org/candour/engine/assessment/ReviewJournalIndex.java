@@ -356,6 +356,19 @@ public final class ReviewJournalIndex {
     return namedOn;
   }
 
+  /** Returns the agencies that were named as involved only after the given entry. */
+  Set<String> firstNamedAfter(long sequence) {
+    Set<String> earlier = new TreeSet<>();
+    Set<String> later = new TreeSet<>();
+    for (KnownEntry known : all) {
+      if (known.event() instanceof AgenciesNamed named) {
+        (known.sequence() > sequence ? later : earlier).addAll(named.agencies());
+      }
+    }
+    later.removeAll(earlier);
+    return later;
+  }
+
   /** Returns the entries that named an agency as involved. */
   Stream<KnownEntry> naming(String agency) {
     return all.stream()

@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -32,6 +33,7 @@ import org.candour.engine.validation.KnownEntry;
 /** Turns a step's time limits into deadlines, each with its owner and due time. */
 record StepDeadlineBuilder(
     Framework framework,
+    ReviewType type,
     ReviewJournalIndex review,
     TimeLimitCalculator clock,
     ExtensionCalculator extensions,
@@ -247,7 +249,7 @@ record StepDeadlineBuilder(
     }
     Set<String> open =
         owner instanceof Owner.ByAgency each
-            ? new AskedAgencies(review, framework.register()).of(status.step(), each)
+            ? new AskedAgencies(type, review, framework.register()).of(status.step(), each)
             : new TreeSet<>();
     open.removeAll(status.byAgency().keySet());
     open.removeAll(status.closed());

@@ -66,7 +66,7 @@ public final class StepReader {
     this.type = type;
     this.carried = carried;
     this.review = review;
-    this.duties = new DutyStatusReader(review, framework.register(), index.facts());
+    this.duties = new DutyStatusReader(type, review, framework.register(), index.facts());
     this.decisions = new DecisionStatusReader(type, review, framework.escalationPaths(), silent);
     this.index = index;
     this.items = new StepItemsReader(type, review, index, about);
@@ -84,6 +84,7 @@ public final class StepReader {
                   death);
           return new StepDeadlineBuilder(
               framework,
+              type,
               review,
               calculator,
               new ExtensionCalculator(type, review, calculator, extendedBefore),

@@ -160,11 +160,13 @@ final class ObligationValidator {
                 context
                     .assessment()
                     .review(review)
-                    .map(now -> reviewJournalIndex.reopened(now.type())))
-        .<Set<String>>map(
-            reviewJournalIndex ->
-                new AskedAgencies(reviewJournalIndex, context.framework().register())
-                    .of(step, each))
+                    .map(
+                        now ->
+                            new AskedAgencies(
+                                now.type(),
+                                reviewJournalIndex.reopened(now.type()),
+                                context.framework().register())))
+        .<Set<String>>map(asked -> asked.of(step, each))
         .orElse(Set.of());
   }
 

@@ -14,6 +14,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.protections.RestrictedContent;
 import org.junit.jupiter.api.DisplayName;
@@ -137,6 +138,20 @@ class AgencyReturnTest {
         .doesNotContain("returns");
 
     assertThat(status(sent(c))).isEqualTo(AgencyReturn.Status.RECEIVED);
+  }
+
+  @Test
+  void is_not_missed_by_an_agency_that_was_first_named_after_it_had_closed() {
+    CaseDriver answered = decided(sent(requested())).by("manager");
+    CaseDriver silent = decided(requested()).by("manager");
+
+    answered.does(answered.agencies("council"));
+    silent.does(silent.agencies("council", "force"));
+
+    assertThat(answered.step("returns").agencies()).containsExactly("force");
+    assertThat(answered.step("returns").state()).isEqualTo(StepStatus.State.MET);
+    assertThat(silent.step("returns").agencies()).containsExactly("force");
+    assertThat(status(silent)).isEqualTo(AgencyReturn.Status.CLOSED);
   }
 
   @Test
