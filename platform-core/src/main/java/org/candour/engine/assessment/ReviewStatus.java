@@ -400,6 +400,30 @@ public record ReviewStatus(
         .orElse(List.of());
   }
 
+  /**
+   * Whether an agency that is named now would owe a step. That ends with the decision that the step
+   * is needed for, or with the sending of a report that could still use its return.
+   */
+  public boolean takesMoreAgencies(StepStatus returns) {
+    boolean decided =
+        returns
+            .step()
+            .guard()
+            .neededUntil()
+            .flatMap(this::step)
+            .flatMap(StepStatus::met)
+            .isPresent();
+    List<StepStatus> sending =
+        type.report().stream()
+            .flatMap(report -> report.sentAt().stream())
+            .flatMap(id -> step(id).stream())
+            .toList();
+    boolean awaitsReport =
+        sending.stream().noneMatch(status -> status.met().isPresent())
+            && !sending.stream().allMatch(StepStatus::isDone);
+    return returns.state() != StepStatus.State.NOT_ASKED && (!decided || awaitsReport);
+  }
+
   /** Returns the open step that is completed by requesting the returns of the given step. */
   public Optional<StepStatus> openRequestFor(String returnsStep) {
     return requestsFor(returnsStep)

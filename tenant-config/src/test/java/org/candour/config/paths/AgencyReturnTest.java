@@ -95,6 +95,13 @@ class AgencyReturnTest {
     return AgencyReturn.statusOf(c.step("returns"), "force");
   }
 
+  private static boolean takesMore(CaseDriver c) {
+    return c.assessment()
+        .review(CaseDriver.REVIEW)
+        .orElseThrow()
+        .takesMoreAgencies(c.step("returns"));
+  }
+
   private static JournalEvent close(String reason) {
     return new ReturnEvent.ReturnClosed(
         CaseDriver.REVIEW, "returns", "force", Map.of(ReturnEvent.REASON, CaseDriver.text(reason)));
@@ -145,7 +152,10 @@ class AgencyReturnTest {
     CaseDriver answered = decided(sent(requested())).by("manager");
     CaseDriver silent = decided(requested()).by("manager");
 
+    assertThat(takesMore(sent(requested()))).isTrue();
+    assertThat(takesMore(answered)).isFalse();
     answered.does(answered.agencies("council"));
+
     silent.does(silent.agencies("council", "force"));
 
     assertThat(answered.step("returns").agencies()).containsExactly("force");

@@ -225,7 +225,7 @@ public record ReturnsPageBuilder(
         view.caller().canChangeCases()
             && review.closed().isEmpty()
             && !step.doneOutside()
-            && step.state() != StepStatus.State.NOT_ASKED;
+            && review.takesMoreAgencies(step);
     boolean several = rows.stream().filter(row -> !row.actions().chase().isEmpty()).count() > 1;
     return new ReturnsPage.Section(
         step.step().id(),
