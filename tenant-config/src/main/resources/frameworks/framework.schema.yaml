@@ -2931,7 +2931,7 @@ $defs:
         title: Which step’s deadline says whether a case was on time?
         x-names: [steps]
         x-first: true
-        x-hint: Overview and the reports use it. If you select no step, it is the deadline for the decision.
+        x-hint: Overview and the reports use it. Select the decision or its sending. Later steps are not measured.
         description: The steps whose deadline the figures measure. The default is the decision.
         $ref: '#/$defs/texts'
         examples: ['[decision]']

@@ -6,6 +6,7 @@ version: 8
 in force from: 2020-03-09
 changes: >-
   Eighth version.
+  A referral to the Practice Review Group is no longer counted as on time or late by its publication.
   Reporting progress every three months is now a target, so it is never late.
   The terms of reference and the account of the child's experience are no longer needed once the report is signed off.
   Page 1 of the report says whether there was abuse or neglect, whether any impairment is likely to be long-term and whether a national review is needed.
@@ -1259,7 +1260,7 @@ reviews:
   practice-review:
     name: Practice Review Group
     concept: learning review
-    measured by: [published]
+    measured by: [decision]
     rule: KE-I-08
     says: The Practice Review Group decides whether to hold a practice review in cases that were not notified to the national Panel.
     cites: Framework, Introduction

@@ -118,7 +118,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
                 a -> a instanceof DeadlineAnchor.Referral || a instanceof DeadlineAnchor.FactDate);
   }
 
-  private static boolean countsMonthsFromStep(TimeLimitShape shape) {
+  static boolean countsMonthsFromStep(TimeLimitShape shape) {
     return shape instanceof TimeLimitShape.Within within
         && within.limit() instanceof Months months
         && months.count() > 1

@@ -3,25 +3,34 @@ package org.candour.engine.progress;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 
 /**
- * The steps whose deadline says whether a review was on time.
+ * The steps whose deadline says whether a review was on time. They end at the decision or its
+ * sending, whatever the policy names, so that a slow review never makes a prompt decision late.
  *
  * @param allNeeded whether one that has no deadline of its own must be completed too
  */
 record MeasuredSteps(List<Step> steps, boolean allNeeded) {
   static MeasuredSteps of(ReviewType type) {
-    if (!type.measuredBy().isEmpty()) {
-      return new MeasuredSteps(
-          type.steps().stream().filter(step -> type.measuredBy().contains(step.id())).toList(),
-          true);
-    }
     List<Step> decisions = List.copyOf(ReviewOutcome.mainDecisions(type));
-    List<Step> onClock = onFirstClock(type);
+    if (!type.measuredBy().isEmpty()) {
+      List<Step> declared =
+          type.steps().stream()
+              .filter(step -> type.measuredBy().contains(step.id()))
+              .filter(step -> !isLaterWork(type, step))
+              .toList();
+      return declared.isEmpty()
+          ? new MeasuredSteps(decisions, false)
+          : new MeasuredSteps(declared, true);
+    }
+
+    List<Step> onClock =
+        onFirstClock(type).stream().filter(step -> !isLaterWork(type, step)).toList();
     List<String> sendings = type.report().map(ReportTemplate::sentAt).orElse(List.of());
     // Released policies rely on their first clock, which must not set a decision's deadline aside.
     boolean clockApplies =
@@ -35,6 +44,43 @@ record MeasuredSteps(List<Step> steps, boolean allNeeded) {
     return clockApplies && !onClock.isEmpty()
         ? new MeasuredSteps(onClock, true)
         : new MeasuredSteps(decisions, false);
+  }
+
+  /** Whether a step carries a decision out, instead of leading to it or sending it. */
+  private static boolean isLaterWork(ReviewType type, Step step) {
+    List<Step.Decision> decisions = ReviewOutcome.mainDecisions(type);
+    if (decisions.isEmpty() || decisions.stream().anyMatch(step::equals)) {
+      return false;
+    }
+    return PublicationRules.of(step).isPresent()
+        || (decisions.stream().anyMatch(decision -> follows(type, step, decision))
+            && !isSending(type, step, decisions));
+  }
+
+  /** A notice that only some outcomes need must come straight after the decision. */
+  private static boolean isSending(ReviewType type, Step step, List<Step.Decision> decisions) {
+    if (step.limits().stream()
+        .anyMatch(limit -> ClockSelector.countsMonthsFromStep(limit.shape()))) {
+      return false;
+    }
+    List<String> ids = decisions.stream().map(Step::id).toList();
+    boolean notice = step instanceof Step.Obligation duty && !duty.recipients().isEmpty();
+    return (notice && step.guard().prerequisites().allMatch(after -> ids.contains(after.step())))
+        || type.steps().stream()
+            .filter(earlier -> follows(type, step, earlier))
+            .noneMatch(
+                earlier -> PublicationRules.of(earlier).isPresent() || needsOutcome(earlier, ids));
+  }
+
+  private static boolean needsOutcome(Step step, List<String> decisions) {
+    return step.guard()
+        .prerequisites()
+        .anyMatch(after -> decisions.contains(after.step()) && !after.outcomes().isEmpty());
+  }
+
+  /** A step follows itself too. */
+  private static boolean follows(ReviewType type, Step step, Step earlier) {
+    return type.from(earlier.id()).contains(step.id());
   }
 
   private static List<Step> onFirstClock(ReviewType type) {

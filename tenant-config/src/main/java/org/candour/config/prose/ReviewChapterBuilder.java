@@ -13,6 +13,7 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.FirstLimit;
 
 /**
  * Builds the chapter for a review type: when it applies, its tests, who may refer, and its steps.
@@ -75,8 +76,7 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                     + ".");
     if (!type.measuredBy().isEmpty()) {
       List<String> steps =
-          type.measuredBy().stream()
-              .flatMap(id -> type.step(id).stream())
+          FirstLimit.stepsOf(type).stream()
               .map(step -> FrameworkDisplayNames.quoted(step.name()))
               .toList();
       clauses

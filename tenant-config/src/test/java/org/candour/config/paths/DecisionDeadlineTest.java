@@ -3,12 +3,21 @@ package org.candour.config.paths;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,12 +50,18 @@ class DecisionDeadlineTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', 2026-03-12", "'measured by: shown', 2026-04-02"})
-  void gives_way_to_the_deadline_that_the_review_names_and_never_to_a_caption(
+  @CsvSource({
+    "'', 2026-03-12",
+    "'measured by: lead', 2026-03-22",
+    "'measured by: shown', 2026-03-12",
+    "'measured by: [lead, shown]', 2026-03-22"
+  })
+  void gives_way_to_its_sending_if_the_review_names_that_but_never_to_later_work(
       String declared, LocalDate due) {
     String policy =
         ListsCase.FRAMEWORK
             .replace("decide: {", DEADLINE)
+            .replace("lead: {", "lead: { within: 20 days, of: referral,")
             .replace("shown: {", "shown: { within: 1 month, of: referral, clock: Report due,")
             .replaceFirst("(?m)^( +)concept:", "$1" + declared + "\n$0");
     CaseDriver driver =
@@ -55,5 +70,35 @@ class DecisionDeadlineTest {
     driver.by("manager").refers("appraisal", "council", Map.of(), Map.of());
 
     assertThat(FirstLimit.of(driver.review()).map(FirstLimit::due)).contains(due);
+  }
+
+  @Test
+  void is_never_replaced_by_publication_in_a_released_version_of_kents_policy() {
+    Framework kent = BundledFrameworks.framework(new PartnershipId("kent"), 7);
+
+    assertThat(measured(kent, "practice-review")).containsExactly("decision");
+    assertThat(measured(kent, "rapid-review")).containsExactly("outcome-to-panel");
+  }
+
+  @Test
+  @Tag("long")
+  void ends_at_the_decision_or_its_sending_in_every_bundled_version() {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      for (int version = 1; version <= BundledFrameworks.newestVersion(partnership); version++) {
+        for (ReviewType type : BundledFrameworks.framework(partnership, version).caseTypes()) {
+          List<Step> steps = FirstLimit.stepsOf(type);
+
+          assertThat(steps)
+              .as("%s in version %s of %s", type.id(), version, partnership)
+              .noneMatch(step -> PublicationRules.of(step).isPresent());
+        }
+      }
+    }
+  }
+
+  private static List<String> measured(Framework framework, String type) {
+    return FirstLimit.stepsOf(framework.pathway(type).orElseThrow()).stream()
+        .map(Step::id)
+        .toList();
   }
 }
