@@ -59,8 +59,16 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
                         due.stepName(),
                         Party.of(new TaskOwner(due.responsibleParty(), due.responsiblePartyName())),
                         timing(due),
-                        clock.filter(due::equals).isPresent())),
+                        clock.map(due::equals).orElseGet(() -> isFirstLimit(review, due)))),
         clock.filter(due -> !due.isOpen()).flatMap(due -> leftOnClock(review, due)).stream());
+  }
+
+  /** A limit such as the next meeting has no clock, but is still the review's own. */
+  private static boolean isFirstLimit(ReviewStatus review, StepDeadline due) {
+    return !review.type().isMatter()
+        && !review.type().isOfCase()
+        && FirstLimit.stepsOf(review.type()).stream().anyMatch(step -> step.id().equals(due.step()))
+        && FirstLimit.of(review).map(FirstLimit::due).equals(due.day());
   }
 
   /** An outside body's disagreement is listed at once, as a challenge is. */

@@ -3,7 +3,10 @@ package org.candour.application.reporting.late;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
 /** How much work is behind, and the sentences that say so on every page and paper. */
@@ -13,76 +16,121 @@ public record LateCounts(Map<Key, Long> counts) {
     counts = Map.copyOf(counts);
   }
 
-  public record Key(LateItem.Kind kind, LateItem.Standing standing) {}
+  /**
+   * What is counted together.
+   *
+   * @param onlyTask whether it is a review that has this standing through a task, and not through
+   *     its own time limit
+   */
+  public record Key(LateItem.Kind kind, LateItem.Standing standing, boolean onlyTask) {
+    public Key(LateItem.Kind kind, LateItem.Standing standing) {
+      this(kind, standing, false);
+    }
+
+    static Key of(LateItem.Kind kind, LateItem.Standing standing, boolean ownLimit) {
+      boolean dated =
+          standing == LateItem.Standing.OVERDUE || standing == LateItem.Standing.PAST_TARGET;
+      return new Key(kind, standing, kind == LateItem.Kind.REVIEW && dated && !ownLimit);
+    }
+  }
 
   public static LateCounts of(List<LateItem> items) {
-    return new LateCounts(
-        items.stream()
-            .collect(
-                Collectors.groupingBy(
-                    item -> new Key(item.kind(), item.standing()), Collectors.counting())));
+    return counting(items.stream().map(LateItem::key));
   }
 
-  /** Adds up the counts of several partnerships. */
-  public static LateCounts sum(List<LateCounts> all) {
-    return new LateCounts(
-        all.stream()
-            .flatMap(each -> each.counts.entrySet().stream())
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)));
+  static LateCounts counting(Stream<Key> keys) {
+    return new LateCounts(keys.collect(Collectors.groupingBy(key -> key, Collectors.counting())));
   }
 
+  /** Includes the reviews in which only a task has that standing. */
   public long count(LateItem.Kind kind, LateItem.Standing standing) {
+    return inItself(kind, standing) + throughTask(kind, standing);
+  }
+
+  private long inItself(LateItem.Kind kind, LateItem.Standing standing) {
     return counts.getOrDefault(new Key(kind, standing), 0L)
         + (standing == LateItem.Standing.OVERDUE
             ? count(kind, LateItem.Standing.AWAITING_SIGN_OFF)
             : 0);
   }
 
+  private long throughTask(LateItem.Kind kind, LateItem.Standing standing) {
+    return counts.getOrDefault(new Key(kind, standing, true), 0L);
+  }
+
   public long count(LateItem.Standing standing) {
     return Arrays.stream(LateItem.Kind.values()).mapToLong(kind -> count(kind, standing)).sum();
   }
 
-  /** Such as "2 reviews and 3 actions are overdue", without a full stop. */
+  /**
+   * Such as "2 reviews and 3 actions are overdue" or "1 review has an overdue task", without a full
+   * stop.
+   */
   public String headline() {
     return count(LateItem.Standing.OVERDUE) == 0
         ? "Nothing is overdue"
-        : clause(LateItem.Standing.OVERDUE);
+        : join(clauses(LateItem.Standing.OVERDUE).toList());
   }
 
   /** Such as "1 more review is delayed, and 1 action has been dropped." It may be empty. */
   public String remainder() {
     List<String> clauses =
         Arrays.stream(LateItem.Standing.values())
-            .filter(standing -> standing != LateItem.Standing.OVERDUE && count(standing) > 0)
-            .map(this::clause)
+            .filter(standing -> standing != LateItem.Standing.OVERDUE)
+            .flatMap(this::clauses)
             .toList();
-    int last = clauses.size() - 1;
-    String text =
-        last < 1
-            ? String.join("", clauses)
-            : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
-    return Sentence.withFullStop(Sentence.capitalise(text));
+    return Sentence.withFullStop(Sentence.capitalise(join(clauses)));
   }
 
-  private String clause(LateItem.Standing standing) {
-    return Sentence.and(
-            Arrays.stream(LateItem.Kind.values())
-                .filter(kind -> count(kind, standing) > 0)
-                .map(kind -> amount(kind, standing))
-                .toList())
-        + " "
-        + standing.verb(count(standing));
+  private static String join(List<String> clauses) {
+    int last = clauses.size() - 1;
+    return last < 1
+        ? String.join("", clauses)
+        : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
+  }
+
+  private Stream<String> clauses(LateItem.Standing standing) {
+    return Stream.concat(ownClause(standing).stream(), taskClause(standing).stream());
+  }
+
+  private Optional<String> ownClause(LateItem.Standing standing) {
+    List<LateItem.Kind> kinds =
+        Arrays.stream(LateItem.Kind.values()).filter(kind -> inItself(kind, standing) > 0).toList();
+    if (kinds.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Sentence.and(kinds.stream().map(kind -> amount(kind, standing)).toList())
+            + " "
+            + standing.verb(kinds.stream().mapToLong(kind -> inItself(kind, standing)).sum()));
+  }
+
+  private Optional<String> taskClause(LateItem.Standing standing) {
+    LateItem.Kind review = LateItem.Kind.REVIEW;
+    long number = throughTask(review, standing);
+    if (number == 0) {
+      return Optional.empty();
+    }
+    String state =
+        standing == LateItem.Standing.OVERDUE
+            ? Plural.choose(number, "has an overdue task", "have overdue tasks")
+            : Plural.choose(
+                number, "has a task past its target date", "have tasks past their target dates");
+    boolean further = inItself(review, standing) > 0 || followsOverdue(review, standing);
+    return Optional.of(number + (further ? " more " : " ") + review.noun(number) + " " + state);
   }
 
   private String amount(LateItem.Kind kind, LateItem.Standing standing) {
-    long number = count(kind, standing);
+    long number = inItself(kind, standing);
     if (standing == LateItem.Standing.AWAITING_SIGN_OFF) {
       return number + " overdue " + kind.noun(number);
     }
-    boolean further =
-        standing != LateItem.Standing.OVERDUE
-            && standing != LateItem.Standing.DROPPED
-            && count(kind, LateItem.Standing.OVERDUE) > 0;
-    return number + (further ? " more " : " ") + kind.noun(number);
+    return number + (followsOverdue(kind, standing) ? " more " : " ") + kind.noun(number);
+  }
+
+  private boolean followsOverdue(LateItem.Kind kind, LateItem.Standing standing) {
+    return standing != LateItem.Standing.OVERDUE
+        && standing != LateItem.Standing.DROPPED
+        && count(kind, LateItem.Standing.OVERDUE) > 0;
   }
 }

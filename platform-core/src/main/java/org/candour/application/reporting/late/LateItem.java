@@ -56,6 +56,18 @@ public record LateItem(
         .orElse(worst);
   }
 
+  /** Whether it is a review that has a late task, while its own time limit has not passed. */
+  public boolean hasOnlyLateTasks() {
+    return key().onlyTask();
+  }
+
+  LateCounts.Key key() {
+    return LateCounts.Key.of(
+        kind,
+        standing,
+        tasks.stream().anyMatch(task -> task.ofReview() && task.standing() == standing));
+  }
+
   /** Returns its reference or, for an imported review, the name that the reader may see. */
   public String label() {
     return reference.equals(LateSources.PAST_REVIEW) ? source : reference;

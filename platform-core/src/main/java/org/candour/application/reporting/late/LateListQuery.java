@@ -63,12 +63,7 @@ public record LateListQuery(RequestContext request) {
         unfinished.cases().keySet().stream()
             .collect(Collectors.toMap(CaseRow::reference, CaseRow::id));
     return new Outline(
-        new LateCounts(
-            found.stream()
-                .collect(
-                    Collectors.groupingBy(
-                        work -> new LateCounts.Key(work.kind(), work.standing()),
-                        Collectors.counting()))),
+        LateCounts.counting(found.stream().map(LateWork::key)),
         found.stream()
             .filter(
                 work ->

@@ -23,8 +23,10 @@ import org.candour.engine.validation.Journal;
  * A review or item of business that is behind. It has one row, however many of its tasks are.
  *
  * @param behind those tasks, worst and then oldest first; or the next one, if it is only delayed
+ * @param ownLimit whether its own time limit is among the worst of them
  */
-record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTask> behind)
+record LateReview(
+    ReviewSummary review, LateItem.Standing standing, List<OwedTask> behind, boolean ownLimit)
     implements LateWork {
 
   static Optional<LateReview> of(ReviewSummary review, Stream<OwedTask> ofCase, Instant now) {
@@ -42,7 +44,9 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
             .toList();
     Optional<LateItem.Standing> worst = behind.stream().findFirst().flatMap(standing);
     if (review.delay().isEmpty() || worst.equals(Optional.of(LateItem.Standing.OVERDUE))) {
-      return worst.map(found -> new LateReview(review, found, behind));
+      boolean ownLimit =
+          behind.stream().anyMatch(task -> task.ofReview() && standing.apply(task).equals(worst));
+      return worst.map(found -> new LateReview(review, found, behind, ownLimit));
     }
     return open.stream()
         .min(
@@ -51,7 +55,10 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
         .map(
             next ->
                 new LateReview(
-                    review, LateItem.Standing.DELAYED, behind.isEmpty() ? List.of(next) : behind));
+                    review,
+                    LateItem.Standing.DELAYED,
+                    behind.isEmpty() ? List.of(next) : behind,
+                    false));
   }
 
   @Override
@@ -59,6 +66,11 @@ record LateReview(ReviewSummary review, LateItem.Standing standing, List<OwedTas
     return review.kind() == ReviewSummary.Kind.MATTER
         ? LateItem.Kind.BUSINESS
         : LateItem.Kind.REVIEW;
+  }
+
+  @Override
+  public LateCounts.Key key() {
+    return LateCounts.Key.of(kind(), standing, ownLimit);
   }
 
   @Override

@@ -9,6 +9,11 @@ interface LateWork {
 
   LateItem.Standing standing();
 
+  /** Returns what it is counted as. */
+  default LateCounts.Key key() {
+    return new LateCounts.Key(kind(), standing());
+  }
+
   String id();
 
   /** Returns a reference that any reader may see. */

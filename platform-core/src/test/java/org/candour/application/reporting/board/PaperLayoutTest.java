@@ -35,7 +35,7 @@ class PaperLayoutTest {
             IntStream.rangeClosed(1, items)
                 .mapToObj(
                     number ->
-                        item(LateItem.Kind.REVIEW, "AL-" + number, task("Decide", number, false)))
+                        item(LateItem.Kind.REVIEW, "AL-" + number, task("Decide", number, true)))
                 .toList())
         .passages(PaperLayout.LAST_12_MONTHS, List.of());
   }

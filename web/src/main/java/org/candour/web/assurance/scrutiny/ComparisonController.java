@@ -68,12 +68,7 @@ public class ComparisonController extends AbstractComparisonController {
     List<ScrutinyWorkspace> workspaces = workspaces();
     ScrutinyHomePage page =
         ScrutinyHomePage.of(
-            workspaces,
-            workspaces.stream()
-                .flatMap(each -> lateListService.counts(each.caller().user()).stream())
-                .toList(),
-            comparisonService::timeliness,
-            today());
+            workspaces, lateListService::counts, comparisonService::timeliness, today());
     return PageResponses.show(
         "scrutiny/home.vm", WorkspaceUrls.page(ScrutineerMenu.HOME, page.heading()), page);
   }

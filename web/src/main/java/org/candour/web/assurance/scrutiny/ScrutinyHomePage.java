@@ -28,18 +28,14 @@ import org.candour.web.common.Urls;
 
 /** View model of the scrutineer's home page, with the most urgent partnership first. */
 public record ScrutinyHomePage(
-    String heading,
-    LateCounts late,
-    String urgent,
-    String summary,
-    List<Card> cards,
-    List<Coming> coming) {
+    String heading, String urgent, String summary, List<Card> cards, List<Coming> coming) {
 
   private static final int MAX_COMING = 6;
 
   /**
    * One partnership.
    *
+   * @param late what is overdue in it, as a sentence; empty if the reader may not know
    * @param timeliness the board's measure, as a sentence; empty if nothing was measured
    * @param progress how far its latest audit has got, as text
    * @param segments whether each case of that audit is done
@@ -47,6 +43,7 @@ public record ScrutinyHomePage(
    */
   public record Card(
       Link partnership,
+      String late,
       String timeliness,
       Link task,
       String due,
@@ -62,7 +59,7 @@ public record ScrutinyHomePage(
 
   static ScrutinyHomePage of(
       List<ScrutinyWorkspace> workspaces,
-      List<LateCounts> late,
+      Function<TenantUser, Optional<LateCounts>> late,
       Function<TenantUser, Optional<PolicyWords.Share>> timeliness,
       LocalDate today) {
     List<String> overdue =
@@ -79,14 +76,19 @@ public record ScrutinyHomePage(
     return new ScrutinyHomePage(
         Plural.choose(
             workspaces.size(), "Your scrutiny", "Your " + workspaces.size() + " partnerships"),
-        LateCounts.sum(late),
         overdue.isEmpty() ? "" : "You have overdue work in " + Sentence.and(overdue) + ".",
         workspaces.stream()
             .flatMap(workspace -> casesLeft(workspace).stream())
             .findFirst()
             .orElse("You have no cases waiting to be audited."),
         workspaces.stream()
-            .map(workspace -> card(workspace, timeliness.apply(workspace.caller().user()), today))
+            .map(
+                workspace ->
+                    card(
+                        workspace,
+                        late.apply(workspace.caller().user()),
+                        timeliness.apply(workspace.caller().user()),
+                        today))
             .toList(),
         coming(workspaces, today));
   }
@@ -121,7 +123,10 @@ public record ScrutinyHomePage(
   }
 
   private static Card card(
-      ScrutinyWorkspace workspace, Optional<PolicyWords.Share> timeliness, LocalDate today) {
+      ScrutinyWorkspace workspace,
+      Optional<LateCounts> late,
+      Optional<PolicyWords.Share> timeliness,
+      LocalDate today) {
     Caller caller = workspace.caller();
     Optional<ScrutinyWorkspace.Task> next = workspace.nextTask();
     Optional<ScrutinyAuditView> audit =
@@ -129,6 +134,7 @@ public record ScrutinyHomePage(
     Optional<ScrutinyAuditView.Work> work = audit.flatMap(ScrutinyAuditView::work);
     return new Card(
         Link.to(name(workspace), WorkspaceUrls.base(caller) + "/work"),
+        late.map(counts -> counts.headline() + ".").orElse(""),
         timeliness.map(share -> "In the last 12 months, " + share.sentence() + ".").orElse(""),
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
             .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),
