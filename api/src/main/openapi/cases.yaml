@@ -773,9 +773,10 @@ paths:
     get:
       operationId: listChallenges
       tags: [cases]
-      summary: List the scrutineer's challenges in a case
+      summary: List the challenges in a case
       description: >
-        Includes those raised by sending a report back or responding to a decision. To answer one, send `answer-challenge`
+        Includes those raised by sending a report back, responding to a decision or submitting an audit, and the national
+        Panel's disagreements. To answer one, send `answer-challenge` or `decide-again`
         to the case with its `place`.
       responses:
         "200":
@@ -2373,6 +2374,8 @@ components:
         - $ref: "#/components/schemas/WithdrawDeath"
         - $ref: "#/components/schemas/NoteScrutiny"
         - $ref: "#/components/schemas/AnswerChallenge"
+        - $ref: "#/components/schemas/DecideAgain"
+        - $ref: "#/components/schemas/RecordPanelDisagreement"
         - $ref: "#/components/schemas/Agree"
         - $ref: "#/components/schemas/AnswerRecord"
         - $ref: "#/components/schemas/SetAside"
@@ -2430,6 +2433,8 @@ components:
           withdraw-death: "#/components/schemas/WithdrawDeath"
           note-scrutiny: "#/components/schemas/NoteScrutiny"
           answer-challenge: "#/components/schemas/AnswerChallenge"
+          decide-again: "#/components/schemas/DecideAgain"
+          record-panel-disagreement: "#/components/schemas/RecordPanelDisagreement"
           agree: "#/components/schemas/Agree"
           answer-record: "#/components/schemas/AnswerRecord"
           set-aside: "#/components/schemas/SetAside"
@@ -3125,8 +3130,32 @@ components:
       x-record: org.candour.api.assurance.scrutiny.ChallengesResponse
     Challenge:
       x-record: org.candour.api.assurance.scrutiny.ChallengesResponse$Item
+      properties:
+        blocks: { description: Whether its subject waits for the answer. A disagreement from an audit or the national Panel never blocks. }
+        canDecideAgain: { description: Whether the caller can answer it with `decide-again`. }
+        decidedAgain: { description: Whether its answer sent the decision back. }
+    DecideAgain:
+      description: Answers a disagreement from an audit or the national Panel by sending the decision back. Refused once work on a full review has begun.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, place, text]
+          properties:
+            do: { type: string, enum: [decide-again] }
+            place: { type: integer, format: int64, minimum: 1, description: The sequence number of the challenge's entry. }
+            text: { type: string, maxLength: 20000 }
+    RecordPanelDisagreement:
+      description: Records that the national Panel disagrees with a decision that it was told of. For the business unit, if the policy has no step for the Panel's view.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, review, text]
+          properties:
+            do: { type: string, enum: [record-panel-disagreement] }
+            review: { type: string }
+            text: { type: string, maxLength: 20000 }
     AnswerChallenge:
-      description: Answers a scrutineer's challenge. For its subject's authors, the decision makers and the business unit.
+      description: Answers a challenge. For its subject's authors, the decision makers and the business unit. To a disagreement, it says that the decision stands.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

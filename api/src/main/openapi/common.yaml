@@ -717,6 +717,8 @@ components:
             - report-text-checked
             - report-returned
             - challenge-answered
+            - decision-challenged
+            - decision-reopened
             - agreed
             - record-answered
             - sitting-called-off

@@ -84,7 +84,7 @@ x-key-groups:
   added in 1 2: [terms of the review, start of the period under review, end of the period under review, every agency and involved organisation,
     done by opening]
   # The same for every release so far. A word that a policy may also use as an id follows its parent and a full stop.
-  unreleased: [called, decided as, report.summary, comments from.each involved agency]
+  unreleased: [whether the national Panel disagrees, called, decided as, report.summary, comments from.each involved agency]
   # Free text or answers in an example, which can only look like an agency.
   example text: [name, facts, answers, answer, option, says, seats]
 
@@ -678,6 +678,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
+          whether the national Panel disagrees,
           reasons for the delay, involvement of the agency, terms of the review, start of the period under review, end of the period under review,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,
@@ -794,6 +795,7 @@ $defs:
           disability of the subject, whether the subject died, date of death of the subject,
           whether the subject was seriously harmed, something else about the subject, date of the incident,
           account of what happened, how people are being kept safe, parallel proceedings, whether the review is delayed,
+          whether the national Panel disagrees,
           reasons for the delay, involvement of the agency, terms of the review, start of the period under review, end of the period under review,
           reasons for the decision, recommendations of the review, family and household, relationship to the subject, whether a relative is living,
           whether a relative is in the household, name of someone in the case,

@@ -18,6 +18,7 @@ changes: >-
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
+  If the national Panel disagrees with a decision, those who made it are asked to answer.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -133,7 +134,8 @@ facts:
   panel-response:
     name: The national Panel's response to the decision
     one of: { agrees: It agrees, disagrees: It disagrees, more-information: It asks for more information }
-    means: something else
+    means: whether the national Panel disagrees
+    yes if: [disagrees]
     personal: no
   panel-feedback: { name: The national Panel's feedback, takes: text, means: something else }
 

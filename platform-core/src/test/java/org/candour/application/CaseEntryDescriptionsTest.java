@@ -247,6 +247,9 @@ class CaseEntryDescriptionsTest {
       143 Version 2 of a document sent to Northshire Police | Comments are due by 1 April 2026.
       144 More time requested for action 1 | Until 1 April 2026.
       145 More time declined for action 1
+      146 Audit AUD-2026-0001 disagreed with the decision
+      147 The national Panel disagreed with the decision
+      148 Decision to be made again, in response to the challenge in entry 19
       """;
 
   private static List<JournalEvent> events() {
@@ -473,7 +476,11 @@ class CaseEntryDescriptionsTest {
         new CommentEvent.FactCheckDeclined("r1", "report", Map.of()),
         new CommentEvent.DraftSentToAgency("r1", "report", 2, "police", DAY, Map.of()),
         new ActionPlanEvent.ActionTimeRequested("action-1", LocalDate.of(2026, 4, 1), Map.of()),
-        new ActionPlanEvent.ActionTimeDeclined("action-1", Map.of()));
+        new ActionPlanEvent.ActionTimeDeclined("action-1", Map.of()),
+        new ScrutinyEvent.DecisionChallenged(
+            "r1", "decide", Optional.of("AUD-2026-0001"), Map.of()),
+        new ScrutinyEvent.DecisionChallenged("r1", "decide", Optional.empty(), Map.of()),
+        new ScrutinyEvent.DecisionReopened("r1", "decide", 19, Map.of()));
   }
 
   private static Sitting sitting() {

@@ -95,6 +95,16 @@ public final class CaseCommandParser {
               (json, framework) -> new FamilyCommand.WithdrawDeath(json.text("member"))),
           Map.entry("note-scrutiny", CaseCommandParser::note),
           Map.entry("answer-challenge", CaseCommandParser::answerChallenge),
+          Map.entry(
+              "decide-again",
+              (json, framework) ->
+                  new ScrutinyCommand.DecideAgain(
+                      json.sequenceNumber("place"), json.narrative("text"))),
+          Map.entry(
+              "record-panel-disagreement",
+              (json, framework) ->
+                  new ScrutinyCommand.RecordPanelDisagreement(
+                      json.text("review"), json.narrative("text"))),
           Map.entry("agree", CaseCommandParser::agree),
           Map.entry("answer-record", CaseCommandParser::answerRecord),
           Map.entry("start-delay", CaseCommandParser::startDelay),

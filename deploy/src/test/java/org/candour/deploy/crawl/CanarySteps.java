@@ -524,7 +524,8 @@ record CanarySteps(CanaryCase subject) {
       subject.post(
           SCRUTINEER,
           entries,
-          "{'do': 'save-worksheet', 'position': 1, 'answers': {'scrutiny-verdict': 'agree', 'information-sufficient': true,"
+          "{'do': 'save-worksheet', 'position': 1, 'answers': {'scrutiny-verdict': 'disagree', 'information-sufficient': true,"
+              + " 'scrutiny-reasons': '$AUDIT_DISAGREEMENT',"
               + " 'criteria-applied': true, 'reasons-clear': true, 'audit-notes': '$%s'}}",
           notes);
     }

@@ -446,7 +446,7 @@ public record CaseCommandHandler(CommandContext context) {
       return FamilyEventMapper.eventsFor(familyCommand, journal.entries());
     }
     if (command instanceof ScrutinyCommand scrutinyCommand) {
-      return List.of(ScrutinyEventMapper.eventFor(scrutinyCommand));
+      return List.of(ScrutinyEventMapper.eventFor(scrutinyCommand, () -> context.load(row)));
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }

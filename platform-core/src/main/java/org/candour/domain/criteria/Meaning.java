@@ -25,6 +25,7 @@ public enum Meaning {
   PROCEEDINGS("parallel proceedings", Shape.ANY),
   DELAYED("whether the review is delayed", Shape.YES_OR_NO),
   DELAY_REASON("reasons for the delay", Shape.TEXT),
+  PANEL_DISAGREES("whether the national Panel disagrees", Shape.YES_OR_NO),
   INVOLVEMENT("involvement of the agency", Shape.TEXT),
   REASONS("reasons for the decision", Shape.TEXT),
   TERMS("terms of the review", Shape.ANY),
@@ -113,7 +114,11 @@ public enum Meaning {
 
   /** Whether a further subject shares the first one's answer until they are given their own. */
   public boolean isShared() {
-    return this == INCIDENT_DATE || this == OTHER_AREA || this == DELAYED || this == OTHER;
+    return this == INCIDENT_DATE
+        || this == OTHER_AREA
+        || this == DELAYED
+        || this == PANEL_DISAGREES
+        || this == OTHER;
   }
 
   /** Whether only a fact of the case can have it, because it is read from the case's facts. */
@@ -122,6 +127,7 @@ public enum Meaning {
         || describesSubject()
         || this == SUBJECT_ETHNICITY
         || this == SUBJECT_DISABILITY
+        || this == PANEL_DISAGREES
         || this == DELAYED
         || this == INCIDENT_DATE;
   }

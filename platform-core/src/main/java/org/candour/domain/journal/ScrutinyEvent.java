@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
-/** A scrutineer's note on a case, or the response to one. */
+/** A scrutineer's note on a case, a disagreement with a decision, or the response to either. */
 public sealed interface ScrutinyEvent extends JournalEvent {
   /**
    * A scrutineer's note on a case. It is not binding, but a challenge must be answered.
@@ -39,6 +39,35 @@ public sealed interface ScrutinyEvent extends JournalEvent {
   record ChallengeAnswered(@Stored("place") long sequence, Map<String, Value> answers)
       implements ScrutinyEvent {
     public ChallengeAnswered {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * An auditor or the national Panel disagreed with a decision. It needs an answer, but blocks
+   * nothing.
+   *
+   * @param audit the reference of the audit whose report raised it; empty if the national Panel did
+   */
+  @Stored("decision-challenged")
+  record DecisionChallenged(
+      String review, String step, Optional<String> audit, Map<String, Value> answers)
+      implements ScrutinyEvent {
+    public DecisionChallenged {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /**
+   * A disagreement was answered by sending its decision back to be made again.
+   *
+   * @param sequence the sequence number of the challenge
+   */
+  @Stored("decision-reopened")
+  record DecisionReopened(
+      String review, String step, @Stored("place") long sequence, Map<String, Value> answers)
+      implements ScrutinyEvent {
+    public DecisionReopened {
       answers = Map.copyOf(answers);
     }
   }

@@ -2,9 +2,11 @@ package org.candour.domain.pathway;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -24,6 +26,7 @@ public record ScrutinyRules(
   public static final ScrutinyRules NONE = new ScrutinyRules(Optional.empty(), List.of(), false);
 
   public static final String VERDICT_ID = "scrutiny-verdict";
+  public static final String REASONS_ID = "scrutiny-reasons";
   public static final String POINT_ID = "scrutiny-point";
 
   /** The question that every worksheet starts with. */
@@ -38,6 +41,17 @@ public record ScrutinyRules(
               new Option("partly", "Partly agree"),
               new Option("disagree", "Disagree")),
           false);
+
+  /** The question that a worksheet must answer if its verdict is to disagree. */
+  public static final Field REASONS =
+      new Field(
+          REASONS_ID,
+          "If you disagree, what are your reasons?",
+          Optional.of(
+              "When you submit your report, those who made the decision are asked to answer these reasons."),
+          FieldKind.NARRATIVE,
+          List.of(),
+          true);
 
   /** The question that every worksheet ends with. */
   public static final Field POINT =
@@ -75,11 +89,19 @@ public record ScrutinyRules(
   /** Returns the whole worksheet of an audit. Those with a rule are needed to complete it. */
   public static List<PathwayQuestion> worksheet(ReviewType type) {
     return Stream.of(
-            List.of(question(VERDICT, Optional.of(type.rule()))),
+            List.of(
+                question(VERDICT, Optional.of(type.rule())), question(REASONS, Optional.empty())),
             of(type).questions(),
             List.of(question(POINT, Optional.empty())))
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Whether a worksheet's verdict is to disagree with the decision. */
+  public static boolean disagrees(Map<String, Value> worksheet) {
+    return Optional.ofNullable(worksheet.get(VERDICT_ID))
+        .map(Value::open)
+        .equals(Optional.of(new Value.Choice("disagree")));
   }
 
   private static PathwayQuestion question(Field field, Optional<Rule> rule) {

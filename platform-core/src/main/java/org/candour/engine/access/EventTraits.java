@@ -309,6 +309,8 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ScrutinyAuditEvent.WorksheetFiled.class, AUDITORS, CONFINED, ORIGINAL);
     row(ScrutinyAuditEvent.WorksheetSaved.class, AUTHOR, CONFINED, ORIGINAL);
     row(ScrutinyEvent.ChallengeAnswered.class, REVIEW, SHARED_IN_MATTER, ORIGINAL);
+    row(ScrutinyEvent.DecisionChallenged.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
+    row(ScrutinyEvent.DecisionReopened.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(ScrutinyEvent.ScrutinyNoted.class, REVIEW, SHARED_IN_MATTER, MAY_QUOTE);
     row(WebhookEvent.WebhookSwitched.class, AUDITORS, NO_TEXT, ORIGINAL);
   }

@@ -25,21 +25,27 @@ import org.candour.engine.validation.KnownEntry;
  */
 public record OutsideSendBack(ReviewStatus before, long sequence) {
 
-  /** Returns the latest entry in which an outside body sent a decision back. */
+  /**
+   * Returns the latest entry in which an outside body, or the answer to a challenge, sent a
+   * decision back.
+   */
   public static Optional<KnownEntry> latest(ReviewType type, ReviewJournalIndex review) {
-    return type.steps().stream()
-        .filter(step -> step instanceof Step.Endorsement && step.owner() instanceof Owner.Outside)
-        .flatMap(
-            step ->
-                review.of(step.id()).stream()
-                    .filter(
-                        entry ->
-                            ReviewJournalIndex.outcomeOf(entry.event())
-                                .flatMap(((Step.Endorsement) step)::outcome)
-                                .filter(
-                                    outcome ->
-                                        outcome.effect() == EndorsementOutcome.Effect.RETURNS)
-                                .isPresent()))
+    Stream<KnownEntry> endorsements =
+        type.steps().stream()
+            .filter(
+                step -> step instanceof Step.Endorsement && step.owner() instanceof Owner.Outside)
+            .flatMap(
+                step ->
+                    review.of(step.id()).stream()
+                        .filter(
+                            entry ->
+                                ReviewJournalIndex.outcomeOf(entry.event())
+                                    .flatMap(((Step.Endorsement) step)::outcome)
+                                    .filter(
+                                        outcome ->
+                                            outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+                                    .isPresent()));
+    return Stream.concat(endorsements, review.decidedAgain().stream())
         .max(Comparator.comparing(KnownEntry::sequence));
   }
 

@@ -33,9 +33,11 @@ public record Reopening(
 
   /** Returns every such entry, in no particular order. */
   public static Stream<KnownEntry> all(ReviewType type, ReviewJournalIndex review) {
-    return type.steps().stream()
-        .filter(step -> !type.isMatter() && !(step instanceof Step.Obligation))
-        .flatMap(step -> review.of(step.id()).stream().filter(known -> repeats(step, known)));
+    Stream<KnownEntry> byOutcome =
+        type.steps().stream()
+            .filter(step -> !type.isMatter() && !(step instanceof Step.Obligation))
+            .flatMap(step -> review.of(step.id()).stream().filter(known -> repeats(step, known)));
+    return Stream.concat(byOutcome, review.decidedAgain().stream());
   }
 
   private static boolean repeats(Step step, KnownEntry known) {

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -116,6 +118,12 @@ public final class ReviewJournalIndex {
     if (event instanceof AuditEvent auditEvent) {
       return Optional.of(auditEvent.review());
     }
+    if (event instanceof ScrutinyEvent.DecisionChallenged challenged) {
+      return Optional.of(challenged.review());
+    }
+    if (event instanceof ScrutinyEvent.DecisionReopened reopened) {
+      return Optional.of(reopened.review());
+    }
     if (event instanceof AgenciesNamed agenciesNamed) {
       return Optional.of(agenciesNamed.review());
     }
@@ -153,6 +161,12 @@ public final class ReviewJournalIndex {
     taken.forEach(
         known ->
             afterSentBack(type, known).forEach(s -> since.merge(s, known.sequence(), Math::max)));
+    for (KnownEntry known : decidedAgain()) {
+      String decision = ((ScrutinyEvent.DecisionReopened) known.event()).step();
+      type.step(decision).stream()
+          .flatMap(step -> type.from(step.id()).stream())
+          .forEach(step -> since.merge(step, known.sequence(), Math::max));
+    }
     long overspent = Commission.of(all, id()).costs().lastRiseInOverspend();
     if (overspent > 0) {
       // Escalating one overspend does not cover a greater one.
@@ -197,6 +211,25 @@ public final class ReviewJournalIndex {
     left.involved.addAll(involved);
     left.reopenings.putAll(since);
     return left;
+  }
+
+  /**
+   * Returns the answers to challenges that sent a decision back, in order. One that finds it
+   * already sent back changes nothing.
+   */
+  List<KnownEntry> decidedAgain() {
+    Set<String> decided = new HashSet<>();
+    List<KnownEntry> answers = new ArrayList<>();
+    for (KnownEntry known : all) {
+      if (known.event() instanceof ScrutinyEvent.DecisionReopened reopened) {
+        if (decided.remove(reopened.step())) {
+          answers.add(known);
+        }
+      } else if (decidedOption(known.event()).isPresent()) {
+        ReviewStepKey.from(known.event()).ifPresent(key -> decided.add(key.step()));
+      }
+    }
+    return answers;
   }
 
   private ReviewJournalIndex extendedSince(long sequence, ReviewType type) {

@@ -25,6 +25,7 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseVoided;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.Step;
@@ -100,6 +101,7 @@ final class CaseClosureValidator {
         || event instanceof CaseLinkEvent
         || event instanceof DisclosureEvent
         || event instanceof ProtectionEvent
+        || event instanceof ScrutinyEvent.DecisionChallenged
         || event instanceof ScrutinyAuditEvent;
   }
 

@@ -128,6 +128,8 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ReviewEvent.ReviewEndedEarly.class,
           ReviewOpened.class,
           ScrutinyEvent.ChallengeAnswered.class,
+          ScrutinyEvent.DecisionChallenged.class,
+          ScrutinyEvent.DecisionReopened.class,
           ScrutinyEvent.ScrutinyNoted.class);
 
   /**

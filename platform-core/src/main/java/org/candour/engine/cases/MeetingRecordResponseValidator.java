@@ -92,7 +92,7 @@ record MeetingRecordResponseValidator(
                       : "This cannot be confirmed because the procedure was not followed.")
               .withRemedy("Check the case for its current status."));
     } else {
-      if (!Challenges.in(context.caseFile(), context.assessment()).open().isEmpty()) {
+      if (!Challenges.in(context.caseFile(), context.assessment()).blocking().isEmpty()) {
         result.note(
             Optional.empty(),
             "A scrutineer’s challenge was still unanswered when this was confirmed.");

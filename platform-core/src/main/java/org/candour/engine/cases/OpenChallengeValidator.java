@@ -68,6 +68,6 @@ record OpenChallengeValidator(CaseContext context, ValidationResult result) {
   }
 
   private Stream<Challenge> open() {
-    return Challenges.in(context.caseFile(), context.assessment()).open().stream();
+    return Challenges.in(context.caseFile(), context.assessment()).blocking().stream();
   }
 }

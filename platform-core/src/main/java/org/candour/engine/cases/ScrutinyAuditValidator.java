@@ -7,6 +7,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
@@ -36,6 +37,12 @@ final class ScrutinyAuditValidator {
         && answers.containsKey(ScrutinyAuditEvent.OWN_OPTION)) {
       result.addViolation(
           NarrativeCheck.required(answers, ScrutinyAuditEvent.OWN_REASONS, "Enter your reasons."));
+    } else if (event instanceof ScrutinyAuditEvent.WorksheetSaved
+        && ScrutinyRules.disagrees(answers)
+        && event.displayTextOf(ScrutinyRules.REASONS_ID).isBlank()) {
+      result.addNewestRequirement(
+          Reason.input(ScrutinyRules.REASONS_ID, "Enter your reasons for disagreeing."),
+          "A worksheet disagreed with the decision without giving reasons.");
     } else if (event instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted) {
       result.addViolation(
           NarrativeCheck.required(
@@ -53,6 +60,8 @@ final class ScrutinyAuditValidator {
   static boolean isFixed(JournalEvent event, Assessment assessment) {
     Optional<String> step = stepOf(event);
     return event instanceof ScrutinyAuditEvent
+        || (event instanceof ScrutinyEvent.DecisionChallenged challenged
+            && challenged.audit().isPresent())
         || (step.isPresent()
             && assessment
                 .matter()

@@ -11,10 +11,14 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.ChallengeRespondents;
 import org.candour.engine.challenges.ChallengeSubjects;
 import org.candour.engine.challenges.Challenges;
+import org.candour.engine.challenges.DecidingAgain;
+import org.candour.engine.challenges.PanelView;
+import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -30,7 +34,11 @@ public final class ScrutinyValidator {
     if (event instanceof ScrutinyNoted scrutinyNoted) {
       validateNote(scrutinyNoted, context, result);
     } else if (event instanceof ChallengeAnswered challengeAnswered) {
-      validateAnswer(challengeAnswered, context, caseFile, result);
+      validateAnswer(challengeAnswered.sequence(), event, context, caseFile, result);
+    } else if (event instanceof ScrutinyEvent.DecisionReopened reopened) {
+      validateAnswer(reopened.sequence(), event, context, caseFile, result);
+    } else if (event instanceof ScrutinyEvent.DecisionChallenged challenged) {
+      validateDisagreement(challenged, context, caseFile, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
@@ -61,15 +69,40 @@ public final class ScrutinyValidator {
     }
   }
 
-  private static void validateAnswer(
-      ChallengeAnswered challengeAnswered,
+  private static void validateDisagreement(
+      ScrutinyEvent.DecisionChallenged challenged,
       CaseContext context,
       CaseFile caseFile,
       ValidationResult result) {
-    Optional<Challenge> challenge =
-        Challenges.in(caseFile, context.assessment()).all().stream()
-            .filter(found -> found.sequence() == challengeAnswered.sequence())
-            .findFirst();
+    Optional<ReviewStatus> review = context.assessment().review(challenged.review());
+    if (challenged.audit().isPresent()) {
+      if (!context.authority().scrutinises(context.proposal().by().person())) {
+        result.addViolation(Reason.authority("Only the scrutineer can record this."));
+      }
+    } else if (!context.isBusinessUnit()) {
+      result.addViolation(
+          Reason.authority("Only the business unit can record that the national Panel disagrees."));
+    } else {
+      review.ifPresent(
+          found ->
+              result.addViolation(
+                  new PanelView(caseFile.journal(), caseFile.frameworks(), found).refusal()));
+      result.addViolation(
+          NarrativeCheck.required(
+              challenged.answers(), ScrutinyNoted.TEXT, "Enter the national Panel’s reasons."));
+    }
+    if (review.isEmpty()) {
+      result.addViolation(Reason.integrity("review", "That review is not part of this case."));
+    }
+  }
+
+  private static void validateAnswer(
+      long sequence,
+      ScrutinyEvent answer,
+      CaseContext context,
+      CaseFile caseFile,
+      ValidationResult result) {
+    Optional<Challenge> challenge = Challenges.in(caseFile, context.assessment()).find(sequence);
     if (challenge.isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That challenge is not part of this case.")
@@ -78,14 +111,19 @@ public final class ScrutinyValidator {
         .includes(context.proposal().by().person(), challenge.get())) {
       result.addViolation(
           Reason.authority(
-                  "Only the authors, the decision makers or the business unit can answer a scrutineer’s challenge.")
+                  challenge.get().isDisagreement()
+                      ? "Only the person who made the decision, or the business unit, can answer this."
+                      : "Only the authors, the decision makers or the business unit can answer a scrutineer’s challenge.")
               .withRemedy("Ask the business unit to record the response."));
     } else if (challenge.get().answer().isPresent()) {
       result.addViolation(
           Reason.integrity("place", "That challenge already has a response.")
               .withRemedy("If the response is wrong, correct that entry."));
+    } else if (answer instanceof ScrutinyEvent.DecisionReopened) {
+      result.addViolation(
+          new DecidingAgain(caseFile.journal(), context.assessment()).refusal(challenge.get()));
     }
-    requireText(challengeAnswered.answers(), "Enter the partnership’s response.", result);
+    requireText(answer.answers(), "Enter the partnership’s response.", result);
   }
 
   /** A challenge must be answered before its text is erased. */
@@ -94,7 +132,7 @@ public final class ScrutinyValidator {
     Reason reason =
         Reason.integrity("values", "This challenge from the scrutineer needs a response.")
             .withRemedy("Answer it on the case’s overview first.");
-    for (Challenge challenge : Challenges.in(context.caseFile(), context.assessment()).open()) {
+    for (Challenge challenge : Challenges.in(context.caseFile(), context.assessment()).blocking()) {
       if (valuesErased.erased().stream()
           .noneMatch(erasure -> erasure.place() == challenge.sequence())) {
         continue;

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Step;
@@ -13,7 +14,9 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * A scrutineer's challenge, whether it was raised in a note or at one of their steps.
+ * A challenge that needs an answer. One that a scrutineer raises in a note or at one of their steps
+ * holds up its subject. A {@linkplain #isDisagreement disagreement} with a decision holds up
+ * nothing.
  *
  * @param target empty if it concerns the whole case
  * @param text empty if it has been erased, or none was given
@@ -63,6 +66,38 @@ public record Challenge(
     return entry.event() instanceof ScrutinyEvent.ScrutinyNoted;
   }
 
+  /** Whether an audit's report or the national Panel raised it against a decision that was made. */
+  public boolean isDisagreement() {
+    return entry.event() instanceof ScrutinyEvent.DecisionChallenged || isFromPanel();
+  }
+
+  /**
+   * Whether the national Panel raised it. A policy may have a duty that records the Panel's view.
+   */
+  public boolean isFromPanel() {
+    return entry.event() instanceof ProgressEvent.StepDone
+        || (entry.event() instanceof ScrutinyEvent.DecisionChallenged challenged
+            && challenged.audit().isEmpty());
+  }
+
+  /** Returns the decision that it disagrees with; empty for any other challenge. */
+  public Optional<ReviewStepKey> decision() {
+    return target
+        .filter(subject -> isDisagreement())
+        .flatMap(
+            subject ->
+                subject.steps().stream()
+                    .findFirst()
+                    .map(step -> new ReviewStepKey(subject.review().review(), step.id())));
+  }
+
+  /** Whether its answer was to decide again. */
+  public boolean isDecidedAgain() {
+    return answer
+        .filter(given -> given.event() instanceof ScrutinyEvent.DecisionReopened)
+        .isPresent();
+  }
+
   public Optional<String> answerText() {
     return answer.map(given -> textOf(given, Stream.of(ScrutinyEvent.ScrutinyNoted.TEXT)));
   }
@@ -77,6 +112,9 @@ public record Challenge(
    * delays a notice.
    */
   public boolean concerns(String review, Step step) {
+    if (isDisagreement()) {
+      return false;
+    }
     ReviewStepKey key = new ReviewStepKey(review, step.id());
     return step instanceof Step.Obligation
         ? target.filter(subject -> subject.includes(key)).isPresent()
@@ -85,7 +123,8 @@ public record Challenge(
 
   /** Whether it is about the review's report, or a decision that the report states. */
   public boolean concernsReport(String review) {
-    return concerns(review)
+    return !isDisagreement()
+        && concerns(review)
         && target.stream()
             .flatMap(subject -> subject.steps().stream())
             .noneMatch(Step.Obligation.class::isInstance);

@@ -1,5 +1,6 @@
 package org.candour.engine.challenges;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.JournalEvent;
@@ -10,10 +11,12 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -32,6 +35,9 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
   public boolean includes(PersonId person, Challenge challenge) {
     if (authority.isBusinessUnit(person)) {
       return true;
+    }
+    if (challenge.isDisagreement()) {
+      return decider(challenge).person().equals(Optional.of(person));
     }
     return !authority.isScrutineer(person)
         && (challenge.target().filter(target -> isAuthor(person, target)).isPresent()
@@ -56,6 +62,49 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
                     || (!authority.isScrutineer(person) && isAuthor(person, target)))
         .reduce((earlier, later) -> later)
         .filter(person -> !authority.isBusinessUnit(person));
+  }
+
+  /** Returns who answers a disagreement. */
+  public Decider decider(Challenge disagreement) {
+    Optional<PersonId> auditor =
+        Optional.of(disagreement.author().person()).filter(person -> !disagreement.isFromPanel());
+    return disagreement
+        .decision()
+        .map(decision -> decider(decision, auditor))
+        .orElse(Decider.BUSINESS_UNIT);
+  }
+
+  /**
+   * Returns who would answer a disagreement with a decision. The business unit does if the auditor
+   * made it, or if no one person in the role can open the case.
+   */
+  public Decider decider(ReviewStepKey decision, Optional<PersonId> auditor) {
+    ReviewStatus review = assessment.review(decision.review()).orElseThrow();
+    Optional<StepStatus> status = review.step(decision.step());
+    Owner owner = status.flatMap(made -> made.takenBy(assessment.facts())).orElse(null);
+    if (owner == null) {
+      return Decider.BUSINESS_UNIT;
+    }
+    if (owner instanceof Owner.OfBody || owner instanceof Owner.AgencyTagged) {
+      return new Decider(owner.displayText(), Optional.empty());
+    }
+    List<PersonId> holders =
+        authority.people().distinct().filter(person -> holds(person, owner, review)).toList();
+    Optional<PersonId> recorder =
+        status
+            .flatMap(StepStatus::sequence)
+            .flatMap(caseFile.journal()::find)
+            .map(entry -> entry.entry().metadata().by().person());
+    if (auditor.isPresent() && auditor.equals(recorder)) {
+      return Decider.BUSINESS_UNIT;
+    }
+    return recorder
+        .filter(holders::contains)
+        .or(() -> holders.size() == 1 ? Optional.of(holders.get(0)) : Optional.empty())
+        .filter(person -> !auditor.equals(Optional.of(person)) && !authority.isBusinessUnit(person))
+        .filter(person -> new AccessRules(caseFile, assessment).of(person).open())
+        .map(person -> new Decider(owner.displayText(), Optional.of(person)))
+        .orElse(Decider.BUSINESS_UNIT);
   }
 
   private static boolean isWorkOn(Challenge.Target target, JournalEvent event) {

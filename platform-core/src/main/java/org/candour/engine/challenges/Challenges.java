@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
@@ -40,6 +41,22 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
 
   public List<Challenge> open() {
     return all().stream().filter(Challenge::isOpen).toList();
+  }
+
+  /** Returns the open ones that something may have to wait for. */
+  public List<Challenge> blocking() {
+    return open().stream().filter(challenge -> !challenge.isDisagreement()).toList();
+  }
+
+  /**
+   * Returns the disagreements of auditors and the national Panel, answered or not, oldest first.
+   */
+  public List<Challenge> disagreements() {
+    return all().stream().filter(Challenge::isDisagreement).toList();
+  }
+
+  public Optional<Challenge> find(long sequence) {
+    return journal.find(sequence).filter(KnownEntry::isActive).flatMap(this::read);
   }
 
   /** Returns the refusal of something that waits for this many answers. */
@@ -79,11 +96,50 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
               answerTo(entry),
               false));
     }
+    if (entry.event() instanceof ScrutinyEvent.DecisionChallenged challenged) {
+      return assessment
+          .review(challenged.review())
+          .map(
+              review ->
+                  disagreement(
+                      entry,
+                      review,
+                      challenged.step(),
+                      Stream.of(ScrutinyEvent.ScrutinyNoted.TEXT)));
+    }
+    if (entry.event() instanceof ProgressEvent.StepDone done
+        && PanelView.disagrees(entry, frameworks)) {
+      return assessment.review(done.review()).flatMap(review -> readPanelView(entry, done, review));
+    }
     if (ReviewJournalIndex.outcomeOf(entry.event()).isEmpty() || entry.isOutside()) {
       return Optional.empty();
     }
     ReviewStepKey key = ReviewStepKey.from(entry.event()).orElseThrow();
     return assessment.review(key.review()).flatMap(review -> readAtStep(entry, review, key));
+  }
+
+  /** Recording the Panel's view of one decision again raises no second challenge. */
+  private Optional<Challenge> readPanelView(
+      KnownEntry entry, ProgressEvent.StepDone done, ReviewStatus review) {
+    PanelView view = new PanelView(journal, frameworks, review);
+    return view.decisionBefore(entry.sequence())
+        .filter(
+            decision ->
+                view.disagreementAfter(decision).orElse(entry).sequence() == entry.sequence())
+        .flatMap(decision -> ReviewStepKey.from(decision.event()))
+        .map(
+            key ->
+                disagreement(entry, review, key.step(), done.answers().keySet().stream().sorted()));
+  }
+
+  private Challenge disagreement(
+      KnownEntry entry, ReviewStatus review, String decision, Stream<String> textKeys) {
+    return new Challenge(
+        entry,
+        Optional.of(ChallengeSubjects.ofSteps(review, Set.of(decision))),
+        Challenge.textOf(entry, textKeys),
+        answerTo(entry),
+        false);
   }
 
   private Optional<Challenge> readAtStep(KnownEntry entry, ReviewStatus review, ReviewStepKey key) {
@@ -130,8 +186,10 @@ public record Challenges(Journal journal, Assessment assessment, FrameworkHistor
         .active()
         .filter(
             entry ->
-                entry.event() instanceof ScrutinyEvent.ChallengeAnswered answer
-                    && answer.sequence() == challenge.sequence())
+                (entry.event() instanceof ScrutinyEvent.ChallengeAnswered answer
+                        && answer.sequence() == challenge.sequence())
+                    || (entry.event() instanceof ScrutinyEvent.DecisionReopened reopened
+                        && reopened.sequence() == challenge.sequence()))
         .findFirst();
   }
 }

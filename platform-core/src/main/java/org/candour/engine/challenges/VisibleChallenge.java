@@ -7,8 +7,8 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Journal;
 
-/** A challenge that a reader may see, and whether they can answer it now. */
-public record VisibleChallenge(Challenge challenge, boolean canAnswer) {
+/** A challenge that a reader may see, and whether they can answer it now, or by deciding again. */
+public record VisibleChallenge(Challenge challenge, boolean canAnswer, boolean canDecideAgain) {
   /** Returns those among the entries that are visible to the reader. */
   public static List<VisibleChallenge> in(
       CaseFile caseFile, Assessment whole, List<JournalEntry> visible, PersonId reader) {
@@ -16,9 +16,16 @@ public record VisibleChallenge(Challenge challenge, boolean canAnswer) {
     return new Challenges(Journal.of(visible), whole, caseFile.frameworks())
         .all().stream()
             .map(
-                challenge ->
-                    new VisibleChallenge(
-                        challenge, challenge.isOpen() && respondents.includes(reader, challenge)))
+                challenge -> {
+                  boolean canAnswer = challenge.isOpen() && respondents.includes(reader, challenge);
+                  return new VisibleChallenge(
+                      challenge,
+                      canAnswer,
+                      canAnswer
+                          && new DecidingAgain(caseFile.journal(), whole)
+                              .refusal(challenge)
+                              .isEmpty());
+                })
             .toList();
   }
 }

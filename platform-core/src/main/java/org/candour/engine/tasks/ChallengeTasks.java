@@ -11,6 +11,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.ChallengeRespondents;
 import org.candour.engine.challenges.Challenges;
+import org.candour.engine.challenges.Decider;
 
 /** Derives a task for each challenge that awaits an answer. */
 record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
@@ -23,19 +24,38 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
   }
 
   private Task task(Challenge challenge) {
+    ChallengeRespondents respondents = ChallengeRespondents.in(caseFile, assessment);
+    if (challenge.isDisagreement()) {
+      Decider decider = respondents.decider(challenge);
+      String subject =
+          (challenge.isFromPanel() ? "the national Panel’s" : "the scrutineer’s")
+              + " disagreement with the decision";
+      return task(
+          challenge,
+          decider.person().map(person -> TaskOwner.of(person, decider.name())),
+          decider.isGroup()
+              ? "Record the answer of " + decider.name() + " to " + subject
+              : "Answer " + subject);
+    }
+    return task(
+        challenge,
+        challenge
+            .target()
+            .flatMap(respondents::leadAuthor)
+            .map(author -> TaskOwner.of(author, "the author")),
+        ReviewStepKey.from(challenge.entry().event())
+            .flatMap(key -> assessment.step(key.review(), key.step()))
+            .map(status -> "Answer the challenge from " + status.step().owner().displayText())
+            .orElse("Answer the scrutineer’s challenge"));
+  }
+
+  private static Task task(Challenge challenge, Optional<TaskOwner> owner, String name) {
     return new Task(
         challenge.target().map(target -> target.review().review()).orElse(ReviewType.OF_CASE),
         "challenge " + challenge.sequence(),
         Task.Kind.ANSWER_CHALLENGE,
-        challenge
-            .target()
-            .flatMap(ChallengeRespondents.in(caseFile, assessment)::leadAuthor)
-            .map(author -> TaskOwner.of(author, "the author"))
-            .orElse(TaskOwner.BUSINESS_UNIT),
-        ReviewStepKey.from(challenge.entry().event())
-            .flatMap(key -> assessment.step(key.review(), key.step()))
-            .map(status -> "Answer the challenge from " + status.step().owner().displayText())
-            .orElse("Answer the scrutineer’s challenge"),
+        owner.orElse(TaskOwner.BUSINESS_UNIT),
+        name,
         new Task.Timing(
             LondonTime.dayOf(challenge.entry().entry().metadata().recorded()),
             Optional.empty(),

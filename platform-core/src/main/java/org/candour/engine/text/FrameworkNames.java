@@ -142,6 +142,7 @@ public final class FrameworkNames {
       case ScrutinyAuditEvent.SUBJECT -> "Subject";
       case ScrutinyAuditEvent.NOTES -> "Notes";
       case ScrutinyRules.VERDICT_ID -> ScrutinyRules.VERDICT.label();
+      case ScrutinyRules.REASONS_ID -> "Reasons for disagreeing";
       case ScrutinyRules.POINT_ID -> "Point for the report";
       case AttachedFile.NAME -> "File";
       case AttachedFile.FROM_REFERRER -> "Sent by the referrer";

@@ -16,6 +16,18 @@ final class ScrutinyEntryFormatter {
       return EntryText.of(
           "Response to the challenge in entry " + challengeAnswered.sequence() + " recorded");
     }
+    if (event instanceof ScrutinyEvent.DecisionChallenged challenged) {
+      return EntryText.of(
+          challenged
+              .audit()
+              .map(audit -> "Audit " + audit + " disagreed with the decision")
+              .orElse("The national Panel disagreed with the decision"));
+    }
+    if (event instanceof ScrutinyEvent.DecisionReopened reopened) {
+      return EntryText.of(
+          "Decision to be made again, in response to the challenge in entry "
+              + reopened.sequence());
+    }
     return EntryText.GENERIC;
   }
 

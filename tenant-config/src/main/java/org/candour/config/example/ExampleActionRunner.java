@@ -344,7 +344,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       String outcome,
       Optional<String> agency,
       ExampleCommand.Answers answers) {
-    for (Challenge challenge : Challenges.in(run.caseFile(), run.status()).open()) {
+    for (Challenge challenge : Challenges.in(run.caseFile(), run.status()).blocking()) {
       if (challenge.concerns(review(action, step), step)) {
         run.submit(
             action.preparation(),

@@ -161,7 +161,8 @@ class MeetingPageFactoryTest {
         new VisibleChallenge(
             new Challenge(
                 entry, Optional.empty(), "Why was <housing> not asked?", Optional.empty(), false),
-            true);
+            true,
+            false);
     return MeetingViewFixture.about(
         RecordCopy.with(
             RecordCopy.with(meetingView, "closed", Optional.of("Saturday")),

@@ -18,7 +18,11 @@ public record ChallengesResponse(List<Item> challenges) implements JsonResponse 
       String text,
       Optional<String> answer,
       boolean open,
-      boolean canAnswer) {
+      boolean canAnswer,
+      boolean blocks,
+      boolean fromNationalPanel,
+      boolean canDecideAgain,
+      boolean decidedAgain) {
     static Item of(VisibleChallenge visible) {
       Challenge challenge = visible.challenge();
       Optional<Challenge.Target> target = challenge.target();
@@ -30,7 +34,11 @@ public record ChallengesResponse(List<Item> challenges) implements JsonResponse 
           challenge.text(),
           challenge.answerText(),
           challenge.isOpen(),
-          visible.canAnswer());
+          visible.canAnswer(),
+          challenge.isOpen() && !challenge.isDisagreement(),
+          challenge.isFromPanel(),
+          visible.canDecideAgain(),
+          challenge.isDecidedAgain());
     }
   }
 }

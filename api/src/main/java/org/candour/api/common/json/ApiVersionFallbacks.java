@@ -354,6 +354,10 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   CommentEvent.FactCheckDeclined.class,
                   CommentEvent.FactCheckProposed.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
+          addedIn(UNRELEASED, ScrutinyEvent.DecisionChallenged.class)
+              .fallingBackTo(ScrutinyEvent.ScrutinyNoted.class),
+          addedIn(UNRELEASED, ScrutinyEvent.DecisionReopened.class)
+              .fallingBackTo(ScrutinyEvent.ChallengeAnswered.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

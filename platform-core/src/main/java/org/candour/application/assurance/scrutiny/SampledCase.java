@@ -16,6 +16,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -24,6 +25,8 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.challenges.ChallengeRespondents;
+import org.candour.engine.challenges.Decider;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.AuditedDecision;
 
@@ -173,5 +176,37 @@ record SampledCase(
                 owner.isHeldBy(request.person(), day, seats)
                     && !owner.isHeldBy(entry.metadata().by().person(), day, seats))
         .isPresent();
+  }
+
+  /** Returns the challenge that submitting the report raises, if the worksheet disagrees. */
+  Optional<ScrutinyEvent.DecisionChallenged> challenge() {
+    Map<String, Value> worksheet = answers();
+    if (!ScrutinyRules.disagrees(worksheet)) {
+      return Optional.empty();
+    }
+    Value reasons = worksheet.get(ScrutinyRules.REASONS_ID);
+    return Optional.of(
+        new ScrutinyEvent.DecisionChallenged(
+            decided().review(),
+            decided().step(),
+            Optional.of(audit),
+            reasons == null ? Map.of() : Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, reasons)));
+  }
+
+  /** Returns who would have to answer that challenge. */
+  Decider decider() {
+    return ChallengeRespondents.in(loaded.caseFile(), loaded.assessment())
+        .decider(decided(), Optional.of(request.person()));
+  }
+
+  /** A review that opened already decided has its decision in an earlier review. */
+  private ReviewStepKey decided() {
+    return decision
+        .status()
+        .sequence()
+        .flatMap(loaded.caseFile().journal()::find)
+        .filter(entry -> ReviewJournalIndex.decidedOption(entry.event()).isPresent())
+        .flatMap(entry -> ReviewStepKey.from(entry.event()))
+        .orElse(new ReviewStepKey(decision.review().review(), decision.step().id()));
   }
 }

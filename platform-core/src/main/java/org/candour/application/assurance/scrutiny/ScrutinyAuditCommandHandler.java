@@ -296,7 +296,11 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     for (SampledCase sampled : audit.cases().stream().flatMap(Optional::stream).toList()) {
       Map<String, Value> answers = new HashMap<>(sampled.answers());
       answers.putAll(sampled.ownDecision());
-      append(sampled, new ScrutinyAuditEvent.WorksheetFiled(audit.reference(), answers));
+      List<JournalEvent> filed =
+          new ArrayList<>(
+              List.of(new ScrutinyAuditEvent.WorksheetFiled(audit.reference(), answers)));
+      sampled.challenge().ifPresent(filed::add);
+      new CaseCommandHandler(context).append(sampled.row(), sampled.loaded().journal(), filed);
     }
     MatterFollowUp.after(context, updated.row(), updated.assessment());
   }

@@ -28,8 +28,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.SamplingFrame;
 
 /**
- * An audit's report: the author's draft, or the version that was submitted. It gives totals and no
- * case references, because its readers may have no access to the cases.
+ * An audit's report: the author's draft, or the version that was submitted. It gives totals, and
+ * names only the cases that it challenges, because its readers may have no access to them.
  */
 public record ScrutinyReport(
     ScrutinyAuditView audit,

@@ -87,6 +87,14 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
     addShare(lines, AGREED, done, verdict("agree"));
     addShare(lines, PARTLY_AGREED, done, verdict("partly"));
     addShare(lines, DISAGREED, done, verdict("disagree"));
+    done.stream()
+        .filter(sampled -> sampled.challenge().isPresent())
+        .forEach(
+            sampled ->
+                lines.add(
+                    new Section.Line(
+                        "Decision challenged in " + sampled.row().reference(),
+                        Sentence.capitalise(sampled.decider().name()) + " must answer")));
     addShare(lines, "Cases in which the auditor had taken part", done, SampledCase::tookPart);
     addShare(
         lines,

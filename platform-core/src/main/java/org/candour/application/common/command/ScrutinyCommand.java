@@ -17,4 +17,14 @@ public sealed interface ScrutinyCommand extends CaseCommand {
   @Stored("AnswerChallenge")
   @CommandLabel("Respond to a scrutineer’s challenge")
   record AnswerChallenge(@Stored("place") long sequence, String text) implements ScrutinyCommand {}
+
+  /** Answers the disagreement with the given sequence number by sending its decision back. */
+  @Stored("DecideAgain")
+  @CommandLabel("Answer a challenge by deciding again")
+  record DecideAgain(@Stored("place") long sequence, String text) implements ScrutinyCommand {}
+
+  /** Records that the national Panel disagrees with a review's decision. */
+  @Stored("RecordPanelDisagreement")
+  @CommandLabel("Record that the national Panel disagrees")
+  record RecordPanelDisagreement(String review, String text) implements ScrutinyCommand {}
 }

@@ -13,8 +13,8 @@ import org.candour.application.common.store.Store;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.OldestReader;
-import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -29,6 +29,7 @@ import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.protections.PersonWarnings;
@@ -67,6 +68,8 @@ public final class RollingUpgrade {
           ProposalEvent.ProposalAdopted.class,
           ProposalEvent.ProposalRemoved.class,
           ProposalEvent.RecommendationProposed.class,
+          ScrutinyEvent.DecisionChallenged.class,
+          ScrutinyEvent.DecisionReopened.class,
           ProtectionEvent.ProtectionCarried.class,
           ProtectionEvent.ProtectionReviewed.class);
 
