@@ -1988,6 +1988,31 @@ examples:
       - { when: { at: 2026-03-02, by: partnership-chair, refer: scrutiny-work-diary } }
       - { when: { at: 2026-03-02, by: housing, refer: scrutiny-work-diary }, then: { refused: [DU-Q-01] } }
 
+  scrutineer-audit-submitted:
+    name: The report of the scrutineer's audit waits for an answer once it is submitted
+    rules: [NA-C-32]
+    review: scrutineer-audit
+    given: [{ at: 2026-03-02, by: independent-scrutineer, refer: scrutineer-audit }]
+    when: { by: independent-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  scrutineer-audit-answered:
+    name: The Executive answers the scrutineer's recommendations, or notes the report
+    rules: [NA-C-32]
+    from: scrutineer-audit-submitted
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [dspp-executive/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [dspp-executive/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, by: independent-scrutineer }, then: { refused: [NA-C-32] } }
+
+  scrutineer-opens-their-own:
+    name: Only the Independent Scrutineer starts the scrutineer's audit and diary
+    rules: [NA-C-32]
+    rows:
+      - { when: { at: 2026-03-02, by: independent-scrutineer, refer: scrutineer-diary } }
+      - { when: { at: 2026-03-02, by: partnership-chair, refer: scrutineer-audit }, then: { refused: [NA-C-32] } }
+      - { when: { at: 2026-03-02, by: partnership-chair, refer: scrutineer-diary }, then: { refused: [NA-C-32] } }
+
   bulletin:
     name: The Business Manager or the Learning and Improvement Sub Group starts a bulletin
     rules: [DU-O-09]

@@ -18,15 +18,17 @@ changes: >-
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
+  The partnership can appoint an Independent Scrutineer, who has their own audit and diary.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
+  Children Act: Children Act 2004
   Working Together: Working Together to Safeguard Children
   Government guidance: Guidance on GOV.UK
   Panel website: Website of the Child Safeguarding Practice Review Panel
   Suggested practice: Practice suggested in Candour's help
 
-national documents: [Working Together, Government guidance, Panel website]
+national documents: [Children Act, Working Together, Government guidance, Panel website]
 national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
 
 calendar:
@@ -49,6 +51,7 @@ tags:
   safeguarding-partner: the safeguarding partners
   business-unit: the business unit
   independent-chair: the independent chair
+  scrutineer: the scrutineer
   outside-partnership: organisations outside the partnership
 
 agencies:
@@ -86,6 +89,14 @@ posts:
     level: refuse
   quality-assurance-chair: { name: Chair of the Quality Assurance and Performance Sub Group }
   learning-coordinator: { name: Learning and Development Co-ordinator }
+  independent-scrutineer:
+    name: Independent Scrutineer
+    is: scrutineer
+    rule: NA-C-32
+    says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
+    cites: "Children Act, section 16G"
+    level: inform
+    assumed: The policy names no scrutineer, so the role can stay vacant. Anyone who is appointed may audit a sample of decisions at any time, and the Executive answers the report.
 
 national panel: national-panel
 outside:
@@ -2426,6 +2437,45 @@ reviews:
     register: Scrutiny work diary
     scrutiny diary: yes
     referral: { rule: DU-Q-01, by: partnership-chair }
+
+  scrutineer-audit:
+    name: Scrutineer's audit of decisions
+    concept: scrutiny audit
+    rule: NA-C-32
+    matter: yes
+    reference prefix: SAUD
+    register: Scrutineer's audits
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: NA-C-32 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: NA-C-32 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: NA-C-32 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: NA-C-32, by: independent-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: independent-scrutineer, rule: NA-C-32 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Respond to the audit report
+        done: Audit report answered
+        who: dspp-executive
+        after: [audit-submitted]
+        rule: NA-C-32
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutineer-diary:
+    name: Scrutineer's work diary
+    concept: scrutiny diary
+    rule: NA-C-32
+    matter: yes
+    reference prefix: SDIARY
+    register: Scrutineer's work diary
+    scrutiny diary: yes
+    referral: { rule: NA-C-32, by: independent-scrutineer }
 
   partnership-bulletin:
     name: Partnership bulletin

@@ -1184,6 +1184,31 @@ examples:
       - { when: { at: 2026-03-02, by: board-chair, refer: scrutiny-work-diary } }
       - { when: { at: 2026-03-02, by: housing, refer: scrutiny-work-diary }, then: { refused: [ST-Q-01] } }
 
+  scrutineer-audit-submitted:
+    name: The report of the scrutineer's audit waits for an answer once it is submitted
+    rules: [NA-C-32]
+    review: scrutineer-audit
+    given: [{ at: 2026-03-02, by: independent-scrutineer, refer: scrutineer-audit }]
+    when: { by: independent-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  scrutineer-audit-answered:
+    name: The Board answers the scrutineer's recommendations, or notes the report
+    rules: [NA-C-32]
+    from: scrutineer-audit-submitted
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [safeguarding-board/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [safeguarding-board/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, by: independent-scrutineer }, then: { refused: [NA-C-32] } }
+
+  scrutineer-opens-their-own:
+    name: Only the Independent Scrutineer starts the scrutineer's audit and diary
+    rules: [NA-C-32]
+    rows:
+      - { when: { at: 2026-03-02, by: independent-scrutineer, refer: scrutineer-diary } }
+      - { when: { at: 2026-03-02, by: board-chair, refer: scrutineer-audit }, then: { refused: [NA-C-32] } }
+      - { when: { at: 2026-03-02, by: board-chair, refer: scrutineer-diary }, then: { refused: [NA-C-32] } }
+
   audit-for-good-outcomes:
     name: An audit of several cases says why they were chosen
     rules: [ST-T-01]

@@ -18,14 +18,16 @@ changes: >-
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
   An audit's proposed actions start when its findings and action plan are agreed.
+  The partnership can appoint an Independent Scrutineer, who has their own audit and diary.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
+  Children Act: Children Act 2004
   Working Together: Working Together to Safeguard Children
   Panel website: Website of the Child Safeguarding Practice Review Panel
   Suggested practice: Practice suggested in Candour's help
 
-national documents: [Working Together, Panel website]
+national documents: [Children Act, Working Together, Panel website]
 national rules: [ST-K-01, ST-K-02, ST-R-01]
 
 calendar:
@@ -47,6 +49,7 @@ tags:
   police: the police
   business-unit: the business unit
   independent-chair: the independent chair
+  scrutineer: the scrutineer
   outside-partnership: organisations outside the partnership
 
 agencies:
@@ -75,6 +78,14 @@ posts:
     cites: Policy, Serious Case Reviews
     level: refuse
     not if: { works for: any agency, rule: ST-B-04, also carries: [ST-R-01] }
+  independent-scrutineer:
+    name: Independent Scrutineer
+    is: scrutineer
+    rule: NA-C-32
+    says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
+    cites: "Children Act, section 16G"
+    level: inform
+    assumed: The policy names no scrutineer, so the role can stay vacant. Anyone who is appointed may audit a sample of decisions at any time, and the Board answers the report.
 
 national panel: national-panel
 outside:
@@ -1371,6 +1382,45 @@ reviews:
     register: Scrutiny work diary
     scrutiny diary: yes
     referral: { rule: ST-Q-01, by: board-chair }
+
+  scrutineer-audit:
+    name: Scrutineer's audit of decisions
+    concept: scrutiny audit
+    rule: NA-C-32
+    matter: yes
+    reference prefix: SAUD
+    register: Scrutineer's audits
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: NA-C-32 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: NA-C-32 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: NA-C-32 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: NA-C-32, by: independent-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: independent-scrutineer, rule: NA-C-32 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Respond to the audit report
+        done: Audit report answered
+        who: safeguarding-board
+        after: [audit-submitted]
+        rule: NA-C-32
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutineer-diary:
+    name: Scrutineer's work diary
+    concept: scrutiny diary
+    rule: NA-C-32
+    matter: yes
+    reference prefix: SDIARY
+    register: Scrutineer's work diary
+    scrutiny diary: yes
+    referral: { rule: NA-C-32, by: independent-scrutineer }
 
   multi-agency-audit:
     name: Multi-agency audit

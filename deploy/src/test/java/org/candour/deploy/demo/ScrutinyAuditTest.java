@@ -48,6 +48,7 @@ import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.deploy.admin.InitialAppointment;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -77,6 +78,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test has its own copy of the demo's cases and audits. */
 @Tag("database")
@@ -829,6 +832,51 @@ class ScrutinyAuditTest {
                     new BeginScrutinyAudit("decision-audit"),
                     CommandOptions.now())))
         .contains("Your role");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mk-together, grace-adeyemi, mkcc, safeguarding-scrutineer, thematic-scrutiny, DIARY",
+    "kent, diane-whitlock, county-council, partnership-scrutineer, decision-audit, DIARY",
+    "dudley, angela-dunn, dudley-council, independent-scrutineer, scrutineer-audit, SDIARY",
+    "stockport, ben-yardley, housing, independent-scrutineer, scrutineer-audit, SDIARY"
+  })
+  void every_partnership_can_appoint_a_scrutineer_who_audits_and_keeps_a_diary(
+      String partnership, String manager, String agency, String post, String type, String diary)
+      throws Exception {
+    copy(partnership);
+    TenantUser unit = user(partnership, manager);
+    TenantUser scrutineer = user(partnership, "nadia-holt");
+    if (type.equals("scrutineer-audit")) {
+      assertThat(casework.lists().unassignedWork(unit).toString()).doesNotContain("crutineer");
+      assertThat(casework.lists().work(unit, false, 1).toString()).doesNotContain("Scrutineer");
+    }
+    for (PeopleCommand command :
+        List.of(
+            new PersonCommand.NamePerson(scrutineer.person(), "Nadia Holt"),
+            InitialAppointment.ofPost(scrutineer.person(), "Nadia Holt", agency, post)
+                .toCommand(TODAY))) {
+      requireSuccess(casework.people().execute(unit, command, CommandOptions.now()));
+    }
+
+    String audit = begin(scrutineer, type);
+    ScrutinyAuditView.Work work =
+        work(scrutineer, audit, new TakeScrutinySample(RECENT, 1, "1", false));
+    complete(scrutineer, audit, work.cases().get(0).position());
+    long revision =
+        work(scrutineer, audit, new SaveScrutinyReport("Clear.", "Sound.", List.of(), 0, false))
+            .revision();
+    assertThat(
+            requireSuccess(attempt(scrutineer, audit, new SubmitScrutinyReport(revision)))
+                .submitted())
+        .contains(TODAY);
+
+    SaveDiaryEntry entry =
+        new SaveDiaryEntry(
+            Optional.empty(), DiaryKind.ONE_TO_ONE, TODAY, Optional.empty(), "The chair", "");
+    assertThat(requireSuccess(audits.diary(scrutineer, entry, CommandOptions.now())).diary())
+        .hasSize(1);
+    assertThat(casework.cases().view(scrutineer, diary + "-2026-0001")).isPresent();
   }
 
   @Test

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyAuditCommand;
@@ -18,6 +19,7 @@ import org.candour.application.meetings.MatterFollowUp;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Reason;
@@ -27,10 +29,22 @@ import org.candour.engine.scrutiny.Diary;
 /** Handles the commands on a diary. One matter holds every scrutineer's entries, each private. */
 record DiaryHandler(CommandContext context) {
 
+  /** Returns the diary that the caller's own post opens, or else the policy's first. */
   static Optional<ReviewType> type(RequestContext request) {
-    return request.framework().matterTypes().stream()
-        .filter(type -> ScrutinyRules.of(type).diary())
-        .findFirst();
+    Set<String> posts = request.authority().postsOf(request.person());
+    List<ReviewType> diaries =
+        request.framework().matterTypes().stream()
+            .filter(type -> ScrutinyRules.of(type).diary())
+            .toList();
+    return diaries.stream()
+        .filter(type -> isOpenedBy(type, posts))
+        .findFirst()
+        .or(() -> diaries.stream().findFirst());
+  }
+
+  private static boolean isOpenedBy(ReviewType type, Set<String> posts) {
+    return type.referral().by().stream()
+        .anyMatch(owner -> owner instanceof Owner.HolderOf holder && posts.contains(holder.post()));
   }
 
   private static Optional<RequestContext.OpenedCase> matter(RequestContext request) {
