@@ -7,6 +7,9 @@
   people:
     - { id: carys-holloway, name: Carys Holloway, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }
+    - { id: nia-prosser, name: Nia Prosser, agency: council, seats: [safeguarding-partners/local-authority] }
+    - { id: owen-sallis, name: Owen Sallis, agency: care-board, seats: [safeguarding-partners/health] }
+    - { id: petra-lomax, name: Petra Lomax, agency: police-force, seats: [safeguarding-partners/police] }
   cases:
     - what: a referral of today
       lines:
@@ -22,6 +25,8 @@
   people:
     - { id: tobias-renwick, name: Tobias Renwick, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }
+    - { id: ruth-ansell, name: Ruth Ansell, agency: council, seats: [safeguarding-partners/local-authority] }
+    - { id: samir-daoud, name: Samir Daoud, agency: care-board, seats: [safeguarding-partners/health] }
   cases:
     - what: a referral of today
       lines:

@@ -21,8 +21,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /**
- * Adds the scrutineer's audits, two fictional partnerships, and three years of imported history for
- * every partnership.
+ * Adds the scrutineer's audits and decisions to audit, two fictional partnerships, and three years
+ * of imported history for every partnership.
  */
 record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
 
@@ -36,6 +36,7 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
     new DemoScrutiny(
             casework.scrutinyAudits(), casework.cases(), casework.partnerships(), casework::now)
         .seed(partnership);
+    runScripts(partnership, DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("decisions")));
   }
 
   private void open(JsonNode fictional) {
@@ -51,15 +52,22 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
         DemoUser.fictional().stream()
             .filter(user -> user.partnership().equals(partnership))
             .toList();
-    provisioner.appoint(partnership, users.get(0).holds(), today);
+    // Its people were in post for the decisions that they are reported to have made.
+    LocalDate since = today.minusYears(1);
+    provisioner.appoint(partnership, users.get(0).holds(), since);
     TenantUser manager = new TenantUser(partnership, users.get(0).person());
     for (DemoUser user : users.subList(1, users.size())) {
       execute(manager, new PersonCommand.NamePerson(user.person(), user.name()));
-      user.holds().forEach(role -> execute(manager, role.toCommand(today)));
+      user.holds().forEach(role -> execute(manager, role.toCommand(since)));
     }
     DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
+    runScripts(partnership, fictional.path("cases"));
+  }
+
+  private void runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
     List<String> refused =
-        seeder.runScripts(partnership, manager(partnership).framework(), fictional.path("cases"));
+        seeder.runScripts(partnership, manager(partnership).framework(), scripts);
+
     if (!refused.isEmpty()) {
       throw new IllegalStateException(String.join(" ", refused));
     }

@@ -104,6 +104,24 @@ class DemoContentTest {
         .hasSizeLessThan(actions.size() / 5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"kent", "wrenfield", "carrowby"})
+  void the_scrutineer_has_a_live_decision_to_take_no_further_action(String partnership) {
+    PartnershipId id = new PartnershipId(partnership);
+    if (!demo.provisioner.bundled().contains(id)) {
+      new DemoHistory(demo.provisioner, casework, demo.seeder).seed(id);
+    }
+
+    assertThat(
+            demo.read(
+                    Values.user(partnership, "imran-qureshi"),
+                    request -> new ReviewSummaryQuery(request).read())
+                .reviews())
+        .filteredOn(review -> !review.imported() && review.decided().isPresent())
+        .anyMatch(
+            review -> review.decision().orElseThrow().concepts().contains("no-further-action"));
+  }
+
   @Test
   void is_given_no_work_for_a_group_that_has_never_met() {
     assertThat(casework.lists().work(MANAGER, true, 1).due().rows())
