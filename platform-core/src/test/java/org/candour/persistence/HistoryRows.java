@@ -17,6 +17,9 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ExceptionItem;
+import org.candour.engine.summary.OwedTask;
+import org.candour.engine.summary.ReviewExceptions;
 import org.candour.engine.summary.ReviewSummary;
 
 /** One row in each table of imported history and of summaries. */
@@ -69,13 +72,26 @@ public final class HistoryRows {
             partnership,
             tx.cases().byId(partnership, caseId).orElseThrow(),
             new CaseSummary(
-                List.of(onTime(caseId)),
+                List.of(onTime(caseId).withExceptions(dissent())),
                 Map.of(),
                 false,
                 false,
                 Optional.empty(),
                 List.of(),
                 Optional.empty()));
+  }
+
+  private static ReviewExceptions dissent() {
+    ExceptionItem item =
+        new ExceptionItem(
+            ExceptionItem.Detail.MEMBER_DISSENT,
+            "",
+            "",
+            OwedTask.Party.BUSINESS_UNIT,
+            DAY,
+            Optional.empty(),
+            Optional.of(new ExceptionItem.Settlement(DAY, DAY, "")));
+    return new ReviewExceptions(Set.of(item.kind()), List.of(item), List.of(), List.of());
   }
 
   private static ReviewSummary onTime(String caseId) {

@@ -105,6 +105,15 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         .reviewsInIsolation(new CaseJournalIndex(knownAt, caseFile));
   }
 
+  /** Returns the case's own duties as a closure found them. */
+  public Optional<ReviewStatus> dutiesBefore(CaseClosure closure) {
+    CaseAssessor then =
+        new CaseAssessor(
+            caseFile, knownAt, Collections.min(List.of(about, closure.when().start())));
+    CaseJournalIndex index = new CaseJournalIndex(knownAt, caseFile);
+    return index.caseDuties().flatMap(duties -> then.caseDuties(index, duties, List.of()));
+  }
+
   private List<ReviewStatus> reviewsInIsolation(CaseJournalIndex index) {
     return index.reviews().stream().flatMap(r -> review(index, r).stream()).toList();
   }
@@ -376,7 +385,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
   }
 
   /** Reads one review, or the case's own duties, as it stood before an entry. */
-  private Optional<ReviewStatus> before(String review, KnownEntry entry) {
+  public Optional<ReviewStatus> before(String review, KnownEntry entry) {
     CaseAssessor then = asBefore(entry);
     CaseJournalIndex index = new CaseJournalIndex(knownAt, then.caseFile);
     return index

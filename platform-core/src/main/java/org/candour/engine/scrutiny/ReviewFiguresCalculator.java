@@ -75,8 +75,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         .toList();
   }
 
-  /** A release carries the reason for publishing against a rule. */
-  private static Optional<String> reviewOf(JournalEvent event) {
+  /** Returns an event's review. A release carries the reason for publishing against a rule. */
+  public static Optional<String> reviewOf(JournalEvent event) {
     return event instanceof PublicationEvent.ReleasePublished release
         ? Optional.of(release.review())
         : ReviewJournalIndex.reviewOf(event);
@@ -303,7 +303,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         .map(constitution -> constitution.on(business));
   }
 
-  private static boolean showsDissent(KnownEntry known) {
+  /** Whether an entry is a vote against a decision, or a member's disagreement. */
+  public static boolean showsDissent(KnownEntry known) {
     return known.isActive()
         && (known.event() instanceof DisagreementRaised
             || sitting(known.event()).stream()

@@ -120,33 +120,38 @@ public final class CaseSummariser {
     ended =
         Stream.concat(ended.filter(day -> hasReport).stream(), passedOn.stream())
             .min(Comparator.naturalOrder());
-    return new ReviewSummary(
-        caseId,
-        assessment.reference().orElse(""),
-        review.review(),
-        type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW,
-        type.id(),
-        type.name(),
-        review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
-        handovers.began(review),
-        asDecided(review),
-        FirstLimit.of(review).map(limit -> passedOn.map(limit::asAt).orElse(limit)),
-        review
-            .settledEarlier(CaseSummariser::signedOff)
-            .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
-            .or(() -> signedOff(review))
-            .filter(day -> hasReport),
-        published(review),
-        ended,
-        ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),
-        plan.recommendations(assessment.plan(), review.review()),
-        assessment.plan().actions().stream()
-            .filter(action -> action.review().equals(review.review()))
-            .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
-            .toList(),
-        conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
-        route(review, passedOn),
-        review.delays().stream().map(delay -> passedOn.map(delay::endedBy).orElse(delay)).toList());
+    ReviewSummary summary =
+        new ReviewSummary(
+            caseId,
+            assessment.reference().orElse(""),
+            review.review(),
+            type.isMatter() ? ReviewSummary.Kind.MATTER : ReviewSummary.Kind.REVIEW,
+            type.id(),
+            type.name(),
+            review.settledEarlier(was -> Optional.of(was.type().concept())).orElse(type.concept()),
+            handovers.began(review),
+            asDecided(review),
+            FirstLimit.of(review).map(limit -> passedOn.map(limit::asAt).orElse(limit)),
+            review
+                .settledEarlier(CaseSummariser::signedOff)
+                .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
+                .or(() -> signedOff(review))
+                .filter(day -> hasReport),
+            published(review),
+            ended,
+            ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),
+            plan.recommendations(assessment.plan(), review.review()),
+            assessment.plan().actions().stream()
+                .filter(action -> action.review().equals(review.review()))
+                .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
+                .toList(),
+            conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
+            route(review, passedOn),
+            review.delays().stream()
+                .map(delay -> passedOn.map(delay::endedBy).orElse(delay))
+                .toList(),
+            ReviewExceptions.NOT_MEASURED);
+    return summary.withExceptions(new ExceptionFinder(caseFile, assessment).of(review, summary));
   }
 
   private ReviewSummary.Route route(ReviewStatus review, Optional<LocalDate> passedOn) {

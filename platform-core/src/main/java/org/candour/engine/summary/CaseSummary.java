@@ -51,6 +51,13 @@ public record CaseSummary(
     return actions().flatMap(action -> action.dropped().stream()).max(Comparator.naturalOrder());
   }
 
+  /** Returns the latest day from which the board's list names one of its exceptions. */
+  public Optional<LocalDate> lastException() {
+    return reviews.stream()
+        .flatMap(review -> review.exceptions().lastNamed().stream())
+        .max(Comparator.naturalOrder());
+  }
+
   /** Returns the first instant at which any of its outstanding work is, or could be, late. */
   public Optional<Instant> lateFrom() {
     return Stream.of(

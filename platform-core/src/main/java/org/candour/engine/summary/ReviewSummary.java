@@ -46,8 +46,12 @@ public record ReviewSummary(
     List<ActionSummary> actions,
     Optional<ReviewFigures> conduct,
     Route route,
-    List<Delay> delays) {
+    List<Delay> delays,
+    ReviewExceptions exceptions) {
+
   public ReviewSummary {
+    // A stored summary may have been written without them.
+    exceptions = exceptions == null ? ReviewExceptions.NOT_MEASURED : exceptions;
     recommendations = List.copyOf(recommendations);
     actions = List.copyOf(actions);
     delays = List.copyOf(delays);
@@ -90,7 +94,8 @@ public record ReviewSummary(
         actions,
         Optional.empty(),
         Route.ORDINARY,
-        List.of());
+        List.of(),
+        ReviewExceptions.NOT_MEASURED);
   }
 
   /**
@@ -311,17 +316,21 @@ public record ReviewSummary(
             .isEmpty();
   }
 
-  /** Returns the days that can come without an entry: its end, and those of its concerns. */
+  /** Returns the days that can come without an entry: its end, concerns and exceptions. */
   Stream<LocalDate> daysWithoutEntries() {
     return Stream.concat(
-        ended.stream(),
+        Stream.concat(ended.stream(), exceptions.items().stream().map(ExceptionItem::arose)),
         conduct.stream()
             .flatMap(figures -> figures.concerns().values().stream())
             .flatMap(List::stream));
   }
 
   public ReviewSummary withReference(String other) {
-    return with(other, received, actions);
+    return with(other, received, actions, exceptions);
+  }
+
+  public ReviewSummary withExceptions(ReviewExceptions found) {
+    return with(reference, received, actions, found);
   }
 
   /** A log that takes over older actions dates from the first of them, so that they still count. */
@@ -332,10 +341,14 @@ public record ReviewSummary(
             .filter(day -> kind == Kind.MATTER && day.isBefore(received))
             .min(LocalDate::compareTo)
             .orElse(received);
-    return with(reference, first, others);
+    return with(reference, first, others, exceptions);
   }
 
-  private ReviewSummary with(String reference, LocalDate received, List<ActionSummary> actions) {
+  private ReviewSummary with(
+      String reference,
+      LocalDate received,
+      List<ActionSummary> actions,
+      ReviewExceptions exceptions) {
     return new ReviewSummary(
         subject,
         reference,
@@ -355,7 +368,8 @@ public record ReviewSummary(
         actions,
         conduct,
         route,
-        delays);
+        delays,
+        exceptions);
   }
 
   /** Returns the path of its page, below the partnership's. */
@@ -391,6 +405,7 @@ public record ReviewSummary(
             actions.stream().flatMap(each -> each.asAt(day).stream()).toList(),
             conduct.map(figures -> figures.asAt(day)),
             route.asAt(day),
-            delays.stream().flatMap(each -> each.asAt(day).stream()).toList()));
+            delays.stream().flatMap(each -> each.asAt(day).stream()).toList(),
+            exceptions.asAt(day)));
   }
 }

@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.candour.application.common.store.summary.BoardFiguresRepository;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.SummaryProjector;
@@ -18,11 +20,24 @@ import org.candour.domain.time.ReportPeriod;
  */
 record StoredFigures(SummaryProjector records) {
 
+  /**
+   * The figures for the last 12 months.
+   *
+   * @param exceptions empty if the partnership has no policy. They reveal outcomes, so show none to
+   *     someone who is auditing blind
+   */
+  record Year(List<PaperBlock> blocks, Optional<ExceptionCounts> exceptions) {}
+
   /** Returns today's figures, given the cases that are active or late. */
   List<PaperBlock> current(ReviewSummaries active) {
+    return year(active).blocks();
+  }
+
+  /** Returns the same with the counts of exceptions. */
+  Year year(ReviewSummaries active) {
     Framework framework = records.data().history().on(active.day()).orElse(null);
     if (framework == null) {
-      return List.of();
+      return new Year(List.of(), Optional.empty());
     }
     BoardFiguresRepository repository = records.tx().repository(BoardFiguresRepository.class);
     ReportPeriod period = ReportPeriod.yearTo(active.day());
@@ -36,20 +51,24 @@ record StoredFigures(SummaryProjector records) {
     if (!basis.equals(stored.basis())) {
       blocks =
           asStored(
-              PaperFigures.of(records, framework, records.countedSince(period.first()), period));
+              PaperFigures.of(records, framework, records.countedSince(period.first()), period),
+              framework);
       repository.put(records.partnership(), basis, blocks);
     }
-    return blocks.stream()
-        .map(
-            block ->
-                new PaperBlock(
-                    PaperBlock.Kind.valueOf(block.kind()),
-                    block.heading(),
-                    block.rows().stream()
-                        .map(cells -> new PaperBlock.Line(cells, List.of(), ""))
-                        .toList(),
-                    block.note()))
-        .toList();
+    return new Year(
+        blocks.stream()
+            .filter(block -> !StoredExceptionCounts.holds(block))
+            .map(
+                block ->
+                    new PaperBlock(
+                        PaperBlock.Kind.valueOf(block.kind()),
+                        block.heading(),
+                        block.rows().stream()
+                            .map(cells -> new PaperBlock.Line(cells, List.of(), ""))
+                            .toList(),
+                        block.note()))
+            .toList(),
+        Optional.of(StoredExceptionCounts.read(blocks)));
   }
 
   /**
@@ -71,16 +90,19 @@ record StoredFigures(SummaryProjector records) {
             active.reviewsAndWaiting().stream()
                 .map(review -> review.subject() + review.review())
                 .toList(),
-            asStored(new PaperFigures(register, active, Optional.empty())));
+            asStored(new PaperFigures(register, active, Optional.empty()), framework));
     return UUID.nameUUIDFromBytes(inputs.toString().getBytes(StandardCharsets.UTF_8)).toString();
   }
 
-  private static List<BoardFiguresRepository.Block> asStored(PaperFigures figures) {
-    return figures.blocks().stream()
-        .map(
-            block ->
-                new BoardFiguresRepository.Block(
-                    block.kind().name(), block.heading(), block.rows(), block.note()))
+  private static List<BoardFiguresRepository.Block> asStored(
+      PaperFigures figures, Framework framework) {
+    return Stream.concat(
+            figures.blocks().stream()
+                .map(
+                    block ->
+                        new BoardFiguresRepository.Block(
+                            block.kind().name(), block.heading(), block.rows(), block.note())),
+            StoredExceptionCounts.write(ExceptionCounts.of(figures.figures(), framework)).stream())
         .toList();
   }
 }

@@ -80,7 +80,7 @@ public final class Boards {
    * Returns when the board last met, with attendance recorded. A meeting today has yet to see the
    * paper. If there are several boards, each must have met.
    */
-  static Optional<LocalDate> lastMeeting(RequestContext request) {
+  public static Optional<LocalDate> lastMeeting(RequestContext request) {
     return of(request.framework()).stream()
         .map(body -> lastMeeting(request, body).orElse(LocalDate.MIN))
         .min(Comparator.naturalOrder())

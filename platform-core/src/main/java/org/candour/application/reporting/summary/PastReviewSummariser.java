@@ -13,6 +13,7 @@ import org.candour.domain.time.DueDates;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ExceptionFinder;
 import org.candour.engine.summary.ImportedDeadline;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.RecommendationSummary;
@@ -29,40 +30,46 @@ public record PastReviewSummariser(PartnershipData data) {
     List<ActionSummary> actions =
         review.items(PastItem.Kind.ACTION).stream().map(item -> action(review, item)).toList();
     boolean planOnly = review.state() == PastReview.State.PLAN_ONLY;
-    return new ReviewSummary(
-        review.id(),
-        review.reference(),
-        "",
-        review.countsAsReview() ? ReviewSummary.Kind.IMPORTED : ReviewSummary.Kind.IMPORTED_PLAN,
-        review.type(),
-        planOnly ? "Action plan" : type.map(ReviewType::name).orElse(review.type()),
-        type.map(ReviewType::concept).orElse(""),
-        planOnly
-            ? actions.stream()
-                .map(ActionSummary::agreed)
-                .reduce(dates.received(), PastReviewSummariser::min)
-            : dates.received(),
-        decision(review, type),
-        dates
-            .reported()
-            .or(dates::decided)
-            .filter(
-                met -> !dates.approximate() && dates.received().getYear() >= FIRST_YEAR_MEASURED)
-            .flatMap(
-                met ->
-                    type.flatMap(
-                        known ->
-                            FirstLimit.of(
-                                known, dates.received(), Optional.of(met), data.calendar()))),
-        dates.signedOff(),
-        dates.published(),
-        review.isUnderWay() ? Optional.empty() : Optional.of(dates.end()),
-        Optional.empty(),
-        review.items(PastItem.Kind.RECOMMENDATION).stream()
-            .filter(item -> item.tracked().isEmpty())
-            .map(item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))
-            .toList(),
-        actions);
+    ReviewSummary summary =
+        new ReviewSummary(
+            review.id(),
+            review.reference(),
+            "",
+            review.countsAsReview()
+                ? ReviewSummary.Kind.IMPORTED
+                : ReviewSummary.Kind.IMPORTED_PLAN,
+            review.type(),
+            planOnly ? "Action plan" : type.map(ReviewType::name).orElse(review.type()),
+            type.map(ReviewType::concept).orElse(""),
+            planOnly
+                ? actions.stream()
+                    .map(ActionSummary::agreed)
+                    .reduce(dates.received(), PastReviewSummariser::min)
+                : dates.received(),
+            decision(review, type),
+            dates
+                .reported()
+                .or(dates::decided)
+                .filter(
+                    met ->
+                        !dates.approximate() && dates.received().getYear() >= FIRST_YEAR_MEASURED)
+                .flatMap(
+                    met ->
+                        type.flatMap(
+                            known ->
+                                FirstLimit.of(
+                                    known, dates.received(), Optional.of(met), data.calendar()))),
+            dates.signedOff(),
+            dates.published(),
+            review.isUnderWay() ? Optional.empty() : Optional.of(dates.end()),
+            Optional.empty(),
+            review.items(PastItem.Kind.RECOMMENDATION).stream()
+                .filter(item -> item.tracked().isEmpty())
+                .map(
+                    item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))
+                .toList(),
+            actions);
+    return summary.withExceptions(ExceptionFinder.ofDates(summary));
   }
 
   /** Returns the time limits that are running for an imported review. */

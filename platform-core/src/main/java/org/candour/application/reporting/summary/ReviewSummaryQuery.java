@@ -85,6 +85,28 @@ public record ReviewSummaryQuery(RequestContext request) {
     return read(projector().active(), List.of());
   }
 
+  /**
+   * Returns the active cases, and enough others to give the caller this many with the newest
+   * exceptions since a day.
+   */
+  public ReviewSummaries readNewestExceptions(LocalDate since, int wanted) {
+    SummaryProjector projector = projector();
+    Map<String, CaseSummary> cases =
+        projector.current(
+            repository().possiblyActive(request.partnership(), request.now()),
+            summary -> !summary.hasExpired(request.now()));
+    Set<String> conflicts = conflicts();
+    int maximum = wanted + hidden(cases, conflicts).size();
+    cases.putAll(
+        projector.current(
+            repository().withNewestExceptions(request.partnership(), since, maximum),
+            summary -> true));
+    return new ReviewSummaries(
+        request.today(),
+        projector.rows(cases, List.of(), List.of()),
+        access(cases, List.of(), hidden(cases, conflicts)));
+  }
+
   /** Returns the ids of the cases that are closed to the caller. */
   public Set<String> conflicts() {
     return Set.copyOf(request.closedCases());

@@ -9,6 +9,7 @@ import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.ExceptionFinder;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -78,22 +79,24 @@ public record WaitingReferrals(SummaryProjector records) {
 
   private ReviewSummary summary(PublicReferralRow row, ReviewType type) {
     LocalDate received = LondonTime.dayOf(row.received());
-    return new ReviewSummary(
-        row.reference(),
-        row.reference(),
-        "",
-        ReviewSummary.Kind.WAITING,
-        type.id(),
-        type.name(),
-        type.concept(),
-        received,
-        Optional.empty(),
-        limit(type, received),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        List.of());
+    ReviewSummary summary =
+        new ReviewSummary(
+            row.reference(),
+            row.reference(),
+            "",
+            ReviewSummary.Kind.WAITING,
+            type.id(),
+            type.name(),
+            type.concept(),
+            received,
+            Optional.empty(),
+            limit(type, received),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    return summary.withExceptions(ExceptionFinder.ofDates(summary));
   }
 }

@@ -23,6 +23,7 @@ import org.candour.engine.Northshire;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ReviewConcepts;
+import org.candour.engine.summary.ReviewExceptions;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.Test;
 
@@ -88,7 +89,8 @@ class FiguresTest {
           List.of(),
           Optional.empty(),
           route,
-          List.of());
+          List.of(),
+          ReviewExceptions.NOT_MEASURED);
     }
 
     /** Returns the measures that count it, for a reader who has a conflict of interest in it. */

@@ -1,0 +1,112 @@
+package org.candour.engine.summary;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.quorum.QuorumRequirement;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.summary.ExceptionItem.Detail;
+import org.candour.engine.validation.KnownEntry;
+
+/** Finds where a review departed from its procedure. An entry has each kind of departure once. */
+record DepartureExceptions(ReviewWork work) {
+
+  List<ExceptionItem> items() {
+    return work.pathways().stream()
+        .flatMap(pathway -> work.entriesOf(pathway).flatMap(entry -> in(pathway, entry)))
+        .toList();
+  }
+
+  private Stream<ExceptionItem> in(ReviewStatus pathway, KnownEntry entry) {
+    Optional<Step> step = work.stepOf(pathway, entry);
+    Stream<ExceptionItem> flagged =
+        entry.entry().verdict().marks().stream()
+            .flatMap(flag -> detail(pathway, entry, flag).stream())
+            .distinct()
+            .map(detail -> ReviewWork.settledAtOnce(detail, step, entry));
+    List<String> absent = absentPartners(pathway, entry);
+    return absent.isEmpty()
+        ? flagged
+        : Stream.concat(
+            flagged,
+            Stream.of(
+                ReviewWork.settledAtOnce(Detail.WITHOUT_PARTNER, step, entry)
+                    .about(Sentence.and(absent))));
+  }
+
+  private Optional<Detail> detail(ReviewStatus pathway, KnownEntry entry, EntryFlag flag) {
+    boolean overridden = flag.kind() == EntryFlag.Kind.OVERRIDDEN;
+    if ((overridden || flag.kind() == EntryFlag.Kind.BREACH)
+        && flag.rule().isPresent()
+        && constitution(pathway, entry)
+            .flatMap(Constitution::quorumRule)
+            .map(rule -> rule.id().value())
+            .equals(flag.rule())) {
+      return Optional.of(Detail.INQUORATE);
+    }
+    if (!entry.isActive()) {
+      return Optional.empty();
+    }
+    if (DecisionOptions.isAgainstPolicy(flag)) {
+      return Optional.of(Detail.AGAINST_CRITERIA);
+    }
+    boolean decides = ReviewJournalIndex.outcomeOf(entry.event()).isPresent();
+    return Optional.of(decides ? Detail.OVERRIDE_AT_DECISION : Detail.OVERRIDE_ELSEWHERE)
+        .filter(any -> overridden);
+  }
+
+  /** Returns the rules that a decision's meeting had at the time. */
+  private Optional<Constitution> constitution(ReviewStatus pathway, KnownEntry entry) {
+    if (!(entry.event() instanceof DecisionMade made)) {
+      return Optional.empty();
+    }
+    Optional<String> business =
+        work.stepOf(pathway, entry)
+            .filter(Step.Decision.class::isInstance)
+            .flatMap(step -> ((Step.Decision) step).businessIn(work.assessment().facts()));
+    return made.sitting()
+        .flatMap(
+            sitting ->
+                work.caseFile()
+                    .frameworks()
+                    .version(entry.entry().metadata().framework())
+                    .map(framework -> framework.bodies().get(sitting.body())))
+        .map(rules -> rules.on(business));
+  }
+
+  /** Returns who was missing from a recommended quorum that has not been adopted. */
+  private List<String> absentPartners(ReviewStatus pathway, KnownEntry entry) {
+    if (!entry.isActive()
+        || !(entry.event() instanceof DecisionMade made)
+        || work.stepOf(pathway, entry).filter(step -> step.goesBack(made.option())).isPresent()) {
+      return List.of();
+    }
+    return constitution(pathway, entry)
+        .map(Constitution::quorum)
+        .filter(quorum -> quorum instanceof QuorumNotSet unset && !unset.adopted())
+        .stream()
+        .flatMap(quorum -> quorum.evaluate(attendance(made).present()).needs().stream())
+        .filter(need -> need.representative() && !need.met())
+        .map(QuorumRequirement::label)
+        .toList();
+  }
+
+  private Sitting attendance(DecisionMade made) {
+    Sitting recorded = made.sitting().orElseThrow();
+    return work.journal()
+        .active(AttendanceCorrected.class)
+        .filter(later -> recorded.isOf(later.body(), later.meeting(), later.item()))
+        .map(AttendanceCorrected::sitting)
+        .reduce(recorded, (earlier, later) -> later);
+  }
+}

@@ -1,0 +1,283 @@
+package org.candour.engine.summary;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.ExceptionItem.Detail;
+import org.candour.engine.summary.ExceptionItem.Kind;
+import org.candour.engine.summary.ExceptionItem.Settlement;
+import org.candour.engine.summary.ExceptionItem.Timing;
+
+/**
+ * Finds the time limits that a review missed or had extended. Only its first time limit and binding
+ * national ones count, and each counts once, however many steps share it.
+ */
+final class LimitExceptions {
+
+  private static final String FIRST_LIMIT = "First time limit";
+
+  private final ReviewWork work;
+  private final ReviewSummary summary;
+  private final List<Counted> counted = new ArrayList<>();
+
+  /**
+   * A limit that counts.
+   *
+   * @param deadline that of the step which answers for it
+   * @param missed the day from which it counts as missed
+   */
+  private record Counted(
+      boolean first,
+      StepDeadline deadline,
+      Timing timing,
+      Optional<LocalDate> missed,
+      Optional<Settlement> settlement) {
+
+    ExceptionItem as(Detail detail, LocalDate arose, Optional<Settlement> settled) {
+      return new ExceptionItem(
+          detail,
+          deadline.step(),
+          deadline.stepName(),
+          ReviewWork.ownerOf(deadline),
+          arose,
+          Optional.of(timing),
+          settled);
+    }
+  }
+
+  LimitExceptions(ReviewWork work, ReviewSummary summary) {
+    this.work = work;
+    this.summary = summary;
+    List<StepDeadline> underFirst =
+        summary.countsAsReferral()
+            ? work.pathways().stream().flatMap(LimitExceptions::underFirstLimit).toList()
+            : List.of();
+    summary.limit().flatMap(limit -> first(limit, underFirst)).ifPresent(counted::add);
+    Set<List<?>> seen = new HashSet<>();
+    underFirst.forEach(due -> seen.add(sharedBy(due)));
+    work.pathways().stream()
+        .flatMap(this::national)
+        .sorted(WORST_FIRST)
+        .filter(limit -> underFirst.stream().noneMatch(due -> isSameLimit(due, limit.deadline())))
+        .forEach(
+            limit -> {
+              if (seen.add(sharedBy(limit.deadline()))) {
+                counted.add(limit);
+              }
+            });
+  }
+
+  /** Of the steps that share a limit, the one that answers for it is the last to be done. */
+  private static final Comparator<Counted> WORST_FIRST =
+      Comparator.comparing((Counted limit) -> limit.missed().isEmpty())
+          .thenComparing(
+              limit -> limit.settlement().map(Settlement::day).orElse(LocalDate.MAX),
+              Comparator.reverseOrder());
+
+  private static List<?> sharedBy(StepDeadline due) {
+    return List.of(due.rule().id(), due.extendedFrom().or(due::day));
+  }
+
+  /** Work under the first time limit that is done again does not miss it again. */
+  private static boolean isSameLimit(StepDeadline first, StepDeadline other) {
+    return first.review().equals(other.review())
+        && ((first.step().equals(other.step()) && first.rule().id().equals(other.rule().id()))
+            || first.day().equals(other.day()));
+  }
+
+  /**
+   * Returns the first time limit of a review of which only the dates are known, if it was missed.
+   */
+  static List<ExceptionItem> ofDates(ReviewSummary summary) {
+    FirstLimit limit = summary.limit().orElseThrow();
+    Optional<LocalDate> done = limit.met().map(FirstLimit.Met::day);
+    return summary.limitMissedOn(LocalDate.MAX).stream()
+        .map(
+            day ->
+                new ExceptionItem(
+                    Detail.FIRST_LIMIT_MISSED,
+                    "",
+                    FIRST_LIMIT,
+                    OwedTask.Party.BUSINESS_UNIT,
+                    day,
+                    Optional.of(new Timing(limit.due(), limit.due(), done, Optional.empty())),
+                    done.or(summary::ended).map(Settlement::on)))
+        .toList();
+  }
+
+  List<ExceptionItem> items() {
+    List<ExceptionItem> items = new ArrayList<>();
+    if (summary.countsAsReferral()
+        && summary.limit().isPresent()
+        && counted.stream().noneMatch(Counted::first)) {
+      items.addAll(ofDates(summary));
+    }
+    for (Counted limit : counted) {
+      Detail missed = limit.first() ? Detail.FIRST_LIMIT_MISSED : Detail.NATIONAL_LIMIT_MISSED;
+      limit.missed().ifPresent(day -> items.add(limit.as(missed, day, limit.settlement())));
+      extension(limit).ifPresent(items::add);
+    }
+    return items;
+  }
+
+  List<ReviewExceptions.Limit> counted() {
+    return counted.stream()
+        .map(
+            limit ->
+                new ReviewExceptions.Limit(
+                    limit.deadline().stepName(), limit.first(), limit.timing()))
+        .sorted(Comparator.comparing(limit -> limit.timing().due()))
+        .toList();
+  }
+
+  /** A policy that lets no one extend a limit does not record whether more time was agreed. */
+  Set<Kind> measured() {
+    Set<Kind> kinds = EnumSet.noneOf(Kind.class);
+    for (ReviewStatus pathway : work.pathways()) {
+      List<Step> first = summary.countsAsReferral() ? firstSteps(pathway) : List.of();
+      for (Step step : pathway.type().steps()) {
+        for (TimeLimit limit : step.limits()) {
+          if (!limit.target()
+              && limit.shape().hasDeadline()
+              && (first.contains(step) || limit.rule().national())) {
+            kinds.add(Kind.LIMIT_MISSED);
+            limit.extension().ifPresent(any -> kinds.add(Kind.LIMIT_EXTENDED));
+          }
+        }
+      }
+    }
+    return kinds;
+  }
+
+  private static List<Step> firstSteps(ReviewStatus pathway) {
+    return pathway.type().isOfCase() ? List.of() : FirstLimit.stepsOf(pathway.type());
+  }
+
+  private static Stream<StepDeadline> underFirstLimit(ReviewStatus pathway) {
+    Set<String> steps = firstSteps(pathway).stream().map(Step::id).collect(Collectors.toSet());
+    return Stream.concat(
+        ReviewWork.deadlinesOf(pathway).filter(due -> binds(due) && steps.contains(due.step())),
+        pathway.former().stream().flatMap(former -> underFirstLimit(former.review())));
+  }
+
+  private static boolean binds(StepDeadline due) {
+    return !due.target()
+        && due.dueBefore().isPresent()
+        && due.state() != StepDeadline.State.NO_LONGER_ASKED;
+  }
+
+  private Optional<Counted> first(FirstLimit limit, List<StepDeadline> deadlines) {
+    Optional<LocalDate> done = limit.met().map(FirstLimit.Met::day);
+    Set<String> steps = deadlines.stream().map(StepDeadline::step).collect(Collectors.toSet());
+    return deadlines.stream()
+        .filter(due -> due.day().equals(Optional.of(limit.due())))
+        .max(Comparator.comparing(due -> due.met().map(EventTime::start).orElse(Instant.MAX)))
+        .map(
+            due ->
+                new Counted(
+                    true,
+                    due,
+                    new Timing(
+                        due.extendedFrom().orElse(limit.due()),
+                        limit.due(),
+                        done,
+                        done.filter(limit.due()::isBefore)
+                            .flatMap(day -> due.lateAt(new OnDate(day)))),
+                    summary.limitMissedOn(LocalDate.MAX),
+                    done.map(day -> doneOn(day, steps)).or(this::ending)));
+  }
+
+  private Stream<Counted> national(ReviewStatus pathway) {
+    Predicate<StepDeadline> counts =
+        due ->
+            binds(due)
+                && due.rule().national()
+                && ReviewWork.step(pathway, due.step())
+                    .filter(pathway.type()::asksForReturn)
+                    .isEmpty();
+    boolean released = summary.route().passedOn().isPresent();
+    boolean mayBeDropped =
+        pathway.steps().stream()
+            .filter(step -> step.state() == StepStatus.State.NOT_ASKED)
+            .flatMap(step -> step.step().limits().stream())
+            .anyMatch(limit -> !limit.target() && limit.rule().national());
+    return Stream.concat(
+        ReviewWork.deadlinesOf(pathway).filter(counts).map(due -> national(due, released)),
+        mayBeDropped
+            ? work.overdueAtClosing(pathway).filter(counts).map(due -> national(due, true))
+            : Stream.empty());
+  }
+
+  private Counted national(StepDeadline due, boolean released) {
+    LocalDate day = due.day().orElseThrow();
+    Optional<LocalDate> done = due.met().map(EventTime::day);
+    Optional<LocalDate> missed =
+        due.dueBefore()
+            .filter(any -> due.wasLate() || due.state() == StepDeadline.State.OVERDUE)
+            .map(end -> Collections.max(List.of(LondonTime.dayOf(end), summary.received())));
+    Optional<Settlement> unfinished =
+        due.isOpen() && !released
+            ? Optional.empty()
+            : ending().or(() -> missed.map(Settlement::on));
+    return new Counted(
+        false,
+        due,
+        new Timing(due.extendedFrom().orElse(day), day, done, due.met().flatMap(due::lateAt)),
+        missed,
+        done.map(on -> doneOn(on, Set.of(due.step()))).or(() -> unfinished));
+  }
+
+  private Settlement doneOn(LocalDate day, Set<String> steps) {
+    return work.settledOn(
+        day,
+        entry ->
+            ReviewJournalIndex.completedBy(entry.event())
+                .filter(key -> steps.contains(key.step()))
+                .isPresent());
+  }
+
+  private Optional<Settlement> ending() {
+    return summary.ended().map(day -> work.settledOn(day, entry -> true));
+  }
+
+  /** A limit can also move because an earlier step's was extended. */
+  private Optional<ExceptionItem> extension(Counted limit) {
+    if (!limit.timing().isExtended()) {
+      return Optional.empty();
+    }
+    StepDeadline due = limit.deadline();
+    return work.journal()
+        .activeEntries(DeadlineExtended.class)
+        .filter(entry -> ((DeadlineExtended) entry.event()).review().equals(due.review()))
+        .min(
+            Comparator.comparing(
+                entry -> !((DeadlineExtended) entry.event()).step().equals(due.step())))
+        .map(
+            entry ->
+                limit.as(
+                    limit.first() ? Detail.FIRST_LIMIT_EXTENDED : Detail.NATIONAL_LIMIT_EXTENDED,
+                    entry.happened().day(),
+                    limit.settlement().map(settled -> settled.enteredWith(entry))));
+  }
+}
