@@ -654,6 +654,7 @@ components:
             - subject-withdrawn
             - scrutiny-noted
             - scrutiny-sample-taken
+            - joint-audit-joined
             - blind-audit-began
             - own-decision-recorded
             - worksheet-saved

@@ -10,6 +10,7 @@ import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.assurance.learning.SurveyService;
+import org.candour.application.assurance.scrutiny.JointAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.cases.CaseService;
@@ -415,6 +416,12 @@ public class Casework {
   @Produces
   public ScrutinyAuditService scrutinyAudits() {
     return new ScrutinyAuditService(runner, queries);
+  }
+
+  /** Returns the service for an audit in several partnerships. */
+  @Produces
+  public JointAuditService jointAudits() {
+    return new JointAuditService(runner, queries);
   }
 
   /** Returns the service that compares a scrutineer's partnerships. */

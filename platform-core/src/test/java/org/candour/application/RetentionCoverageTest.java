@@ -74,7 +74,7 @@ class RetentionCoverageTest {
       drawn duty field hash instead item items kinds meeting member numbers option organisation outcome
       places populationHash promise questions reading recommendation reference release restore review reviews role
       rule seat section sections server step subject supersededBy text to type webhook
-      decidedAs from""";
+      decidedAs from joint""";
 
   /**
    * Typed text that is hashed into the journal. Each form tells the user to name no one. An

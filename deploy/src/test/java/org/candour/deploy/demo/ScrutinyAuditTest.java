@@ -389,7 +389,7 @@ class ScrutinyAuditTest {
             String.join(
                 " ",
                 "The auditor fully agreed with the decision in 1 of 3 cases, partly agreed in 1 and disagreed in 1.",
-                "The sample was %d of the %d decided cases that the auditor could read, chosen at random."
+                "The sample was %d of the %d eligible cases, chosen at random. A decision that awaited a response or endorsement was not eligible."
                     .formatted(decided, decided),
                 "The audit covered 3 of %d cases in the sample.".formatted(decided),
                 "Without seeing the outcome, the auditor reached the same decision in 1 of 3 cases.",
@@ -663,7 +663,7 @@ class ScrutinyAuditTest {
                 .document()
                 .toString())
         .contains(
-            "The auditor fully agreed with the decision in 1 of 1 case. The sample was 1 of the 1 decided case that the auditor could read, chosen at random.",
+            "The auditor fully agreed with the decision in 1 of 1 case. The sample was 1 of the 1 eligible case, chosen at random. A decision that awaited a response or endorsement was not eligible.",
             "Imported reviews, and cases that the auditor cannot read, are not eligible.");
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();

@@ -82,6 +82,17 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
     }
   }
 
+  /**
+   * The sample in the entry before was drawn from a figure, for a joint audit. It says nothing of
+   * the other partnerships.
+   *
+   * @param joint the random id that the parts share
+   * @param parts the number of partnerships that were chosen
+   */
+  @Stored("joint-audit-joined")
+  record JointAuditJoined(String joint, AuditFigure figure, int parts)
+      implements ScrutinyAuditEvent {}
+
   /** The entry's author gave up access to this case until they record their own decision. */
   @Stored("blind-audit-began")
   record BlindAuditBegan(String audit) implements ScrutinyAuditEvent {}

@@ -302,6 +302,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ScrutinyAuditEvent.BlindAuditBegan.class, AUTHOR, NO_TEXT, ORIGINAL);
     row(ScrutinyAuditEvent.DiaryEntryAdded.class, AUTHOR, CONFINED, ORIGINAL);
     row(ScrutinyAuditEvent.DiaryEntryRemoved.class, AUTHOR, NO_TEXT, ORIGINAL);
+    row(ScrutinyAuditEvent.JointAuditJoined.class, AUTHOR, NO_TEXT, ORIGINAL);
     row(ScrutinyAuditEvent.OwnDecisionRecorded.class, AUTHOR, CONFINED, ORIGINAL);
     row(ScrutinyAuditEvent.ScrutinyReportDrafted.class, AUTHOR, CONFINED, ORIGINAL);
     row(ScrutinyAuditEvent.ScrutinyReportSubmitted.class, REVIEW, SHARED_IN_MATTER, ORIGINAL);

@@ -29,10 +29,10 @@ import org.candour.engine.cases.CaseAssessor;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.retention.RetentionStatus;
 
-/** The decision that an audit examines in a case: the first on what follows the referral. */
+/** The decision that an audit examines in a case, on what follows the referral. */
 public record AuditedDecision(ReviewStatus review, StepStatus status) {
 
-  /** Returns the decision of a review, once it has been made and needs no further endorsement. */
+  /** Returns a review's first decision, once it has been made and needs no further endorsement. */
   public static Optional<AuditedDecision> of(ReviewStatus review) {
     return ReviewOutcome.mainDecisions(review.type()).stream()
         .flatMap(step -> review.step(step.id()).stream())
@@ -52,12 +52,7 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
    */
   public static Optional<AuditedDecision> eligible(
       CaseFile caseFile, SamplingFrame frame, PersonId auditor, Instant at) {
-    CaseFile then =
-        withoutBlindAudits(
-            caseFile.withJournal(
-                caseFile.journal().stream()
-                    .filter(entry -> !entry.metadata().recorded().isAfter(at))
-                    .toList()));
+    CaseFile then = knownAt(caseFile, at);
     if (!frame.includes(then, auditor, at)) {
       return Optional.empty();
     }
@@ -67,6 +62,25 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
         .filter(review -> isReadable(then, assessment, review.review(), auditor))
         .flatMap(review -> of(review).stream())
         .findFirst();
+  }
+
+  /** Returns the case as it was known at an instant, without its blind audits. */
+  public static CaseFile knownAt(CaseFile caseFile, Instant at) {
+    return withoutBlindAudits(
+        caseFile.withJournal(
+            caseFile.journal().stream()
+                .filter(entry -> !entry.metadata().recorded().isAfter(at))
+                .toList()));
+  }
+
+  /**
+   * Returns the decision that the figures count, once it needs no further endorsement. That is the
+   * latest, where a review has several.
+   */
+  public static Optional<AuditedDecision> counted(ReviewStatus review) {
+    return ReviewOutcome.of(review)
+        .filter(made -> made.awaiting().isEmpty() && made.decision().sequence().isPresent())
+        .map(made -> new AuditedDecision(review, made.decision().asMade()));
   }
 
   /** Returns the case as it would be if no one had closed it to themselves for a blind audit. */

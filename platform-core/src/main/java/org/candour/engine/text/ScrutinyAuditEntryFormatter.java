@@ -11,6 +11,8 @@ final class ScrutinyAuditEntryFormatter {
   static EntryText text(ScrutinyAuditEvent event) {
     if (event instanceof ScrutinyAuditEvent.ScrutinySampleTaken sample) {
       return EntryText.of(sample.blind() ? "Sample chosen for a blind audit" : "Sample chosen");
+    } else if (event instanceof ScrutinyAuditEvent.JointAuditJoined) {
+      return EntryText.of("Audit became part of a joint audit");
     } else if (event instanceof ScrutinyAuditEvent.BlindAuditBegan began) {
       return EntryText.of("Blind audit began (" + began.audit() + ")");
     } else if (event instanceof ScrutinyAuditEvent.OwnDecisionRecorded own) {

@@ -358,6 +358,8 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               .fallingBackTo(ScrutinyEvent.ScrutinyNoted.class),
           addedIn(UNRELEASED, ScrutinyEvent.DecisionReopened.class)
               .fallingBackTo(ScrutinyEvent.ChallengeAnswered.class),
+          addedIn(UNRELEASED, ScrutinyAuditEvent.JointAuditJoined.class)
+              .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(RELEASE_1_2, ReviewEvent.ReviewEndedEarly.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(

@@ -19,8 +19,10 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.body.Actor;
+import org.candour.domain.journal.AuditFigure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -193,11 +195,33 @@ public record AuditSampler(RequestContext request) {
     return new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept());
   }
 
+  /** Returns the figure that a joint audit's sample was drawn from, which its matter records. */
+  private Optional<AuditFigure> figureOf(SampleDrawn sampleDrawn) {
+    List<JournalEntry> matter =
+        sampleDrawn
+            .audit()
+            .flatMap(reference -> request.data().caseOf(reference))
+            .<List<JournalEntry>>map(row -> request.load(row).journal().entries())
+            .orElse(List.of());
+    return matter.stream()
+        .filter(
+            entry ->
+                entry.event() instanceof ScrutinyAuditEvent.ScrutinySampleTaken taken
+                    && taken.seed().equals(sampleDrawn.seed()))
+        .flatMap(entry -> ScrutinyAudit.jointOf(matter, entry).stream())
+        .map(ScrutinyAuditEvent.JointAuditJoined::figure)
+        .findFirst();
+  }
+
   private SampleView.Repeated repeatDraw(JournalEntry entry, SampleDrawn sampleDrawn) {
     SamplingFrame frame = frame(sampleDrawn);
     if (sampleDrawn.audit().isPresent()) {
+      PersonId auditor = entry.metadata().by().person();
+      Instant at = entry.metadata().recorded();
       Set<String> then =
-          decidedReviews(frame, entry.metadata().by().person(), entry.metadata().recorded())
+          figureOf(sampleDrawn)
+              .map(figure -> FigurePopulation.of(request, figure, auditor, at).reviews())
+              .orElseGet(() -> decidedReviews(frame, auditor, at))
               .keySet();
       int change = then.size() - sampleDrawn.population();
       return new SampleView.Repeated(

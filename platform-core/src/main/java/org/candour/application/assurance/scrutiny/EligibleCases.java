@@ -21,7 +21,11 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
             .flatMap(
                 review ->
                     SampledCase.load(
-                        audit.request(), audit.reference(), review.getKey(), review.getValue())
+                        audit.request(),
+                        audit.reference(),
+                        review.getKey(),
+                        review.getValue(),
+                        false)
                         .stream())
             .filter(SampledCase::wasAuditedBefore)
             .count());
@@ -30,7 +34,11 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
   /** Says so in a sentence or two. */
   public String displayText() {
     String eligible =
-        "You can sample from " + frame.decided(count) + ". " + SamplingFrame.NOT_AUDITABLE;
+        "You can sample from "
+            + frame.decided(count)
+            + ". "
+            + SamplingFrame.NOT_AUDITABLE
+            + " Nor is a decision that awaits a response or endorsement.";
     if (auditedBefore == 0) {
       return eligible;
     }

@@ -41,9 +41,13 @@ record SampledCase(
     LoadedCase loaded,
     AuditedDecision decision) {
 
-  /** Returns empty if the case has to be left out. */
+  /**
+   * Returns empty if the case has to be left out.
+   *
+   * @param counted whether it was drawn from a figure, so that the counted decision is audited
+   */
   static Optional<SampledCase> load(
-      RequestContext request, String audit, String reference, String review) {
+      RequestContext request, String audit, String reference, String review, boolean counted) {
     Optional<CaseRow> row = request.data().caseOf(reference);
     if (row.isEmpty()) {
       return Optional.empty();
@@ -53,7 +57,7 @@ record SampledCase(
         .assessment()
         .review(review)
         .filter(found -> isReadable(loaded, review, request))
-        .flatMap(AuditedDecision::of)
+        .flatMap(counted ? AuditedDecision::counted : AuditedDecision::of)
         .map(decision -> new SampledCase(request, audit, row.get(), loaded, decision));
   }
 

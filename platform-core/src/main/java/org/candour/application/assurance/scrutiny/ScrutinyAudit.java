@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.ReportText;
@@ -42,6 +43,11 @@ record ScrutinyAudit(
 
   /** Returns the audits that the caller can open, newest first, without any opened by mistake. */
   static List<ScrutinyAudit> all(RequestContext request) {
+    return newestFirst(request).toList();
+  }
+
+  /** Returns the same, loading each audit only when it is reached. */
+  static Stream<ScrutinyAudit> newestFirst(RequestContext request) {
     return request.data().history().versions().stream()
         .flatMap(framework -> framework.matterTypes().stream())
         .filter(type -> ScrutinyRules.reportStep(type).isPresent())
@@ -56,8 +62,7 @@ record ScrutinyAudit(
         .filter(row -> !row.status().equals(JournalWriter.MISTAKE))
         .sorted(
             Comparator.comparing(CaseRow::openedAt).thenComparing(CaseRow::reference).reversed())
-        .flatMap(row -> request.open(row).flatMap(opened -> of(request, opened)).stream())
-        .toList();
+        .flatMap(row -> request.open(row).flatMap(opened -> of(request, opened)).stream());
   }
 
   String reference() {
@@ -97,6 +102,23 @@ record ScrutinyAudit(
         .map(entry -> (ScrutinyAuditEvent.ScrutinySampleTaken) entry.event());
   }
 
+  /** Returns the joint audit that its sample belongs to. A successor's sample starts afresh. */
+  Optional<ScrutinyAuditEvent.JointAuditJoined> joint() {
+    return latest(ScrutinyAuditEvent.ScrutinySampleTaken.class)
+        .flatMap(sample -> jointOf(opened.journal().entries(), sample));
+  }
+
+  /** Returns the joint audit that a sample was drawn for. */
+  static Optional<ScrutinyAuditEvent.JointAuditJoined> jointOf(
+      List<JournalEntry> journal, JournalEntry sample) {
+    return journal.stream()
+        .filter(entry -> entry.sequence() == sample.sequence() + 1)
+        .map(JournalEntry::event)
+        .filter(ScrutinyAuditEvent.JointAuditJoined.class::isInstance)
+        .map(ScrutinyAuditEvent.JointAuditJoined.class::cast)
+        .findFirst();
+  }
+
   private boolean isAbandoned() {
     return submission().isEmpty() && author().filter(author -> !holdsPost(author)).isPresent();
   }
@@ -121,7 +143,8 @@ record ScrutinyAudit(
                     request,
                     reference(),
                     sample.drawn().get(position - 1),
-                    sample.reviews().get(position - 1)));
+                    sample.reviews().get(position - 1),
+                    joint().isPresent()));
   }
 
   /** Returns the caller's sample in draw order, with an empty element for each case left out. */
@@ -165,7 +188,8 @@ record ScrutinyAudit(
             .findFirst()
             .orElse("the partnership"),
         recommendations(),
-        previous);
+        previous,
+        joint().filter(joint -> ownSample().isPresent() || readsReport()));
   }
 
   private ScrutinyAuditView.Work work(ScrutinyAuditEvent.ScrutinySampleTaken sample) {

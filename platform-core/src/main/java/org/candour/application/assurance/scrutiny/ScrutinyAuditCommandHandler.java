@@ -37,8 +37,13 @@ import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
 
-/** Handles the commands on one audit, within a transaction. */
-record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) {
+/**
+ * Handles the commands on one audit, within a transaction.
+ *
+ * @param others the other partnerships' total, for a report that is submitted with theirs
+ */
+record ScrutinyAuditCommandHandler(
+    CommandContext context, ScrutinyAudit audit, Optional<Verdicts> others) {
 
   private static final int MAX_RECOMMENDATIONS =
       ReportEvent.ReportSectionSaved.MOST_RECOMMENDATIONS;
@@ -106,8 +111,22 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
           Reason.input("concept", "Select a type of review from the list."));
     }
     RollbackException.refuseIfAny(errors);
-    Map<String, String> reviews =
-        new AuditSampler(context.request()).decidedReviews(frame, context.person(), context.now());
+    draw(
+        command,
+        new AuditSampler(context.request()).decidedReviews(frame, context.person(), context.now()),
+        Optional.empty());
+  }
+
+  /**
+   * Draws the sample.
+   *
+   * @param reviews the review to audit in each eligible case, by reference
+   */
+  void draw(
+      ScrutinyAuditCommand.TakeScrutinySample command,
+      Map<String, String> reviews,
+      Optional<ScrutinyAuditEvent.JointAuditJoined> joint) {
+    SamplingFrame frame = command.frame();
     List<String> drawn = new SampleDraw(command.seed(), command.size()).of(reviews.keySet());
     String hash = SampleDraw.hash(reviews.keySet());
     if (!drawn.isEmpty()) {
@@ -124,18 +143,20 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
               Optional.of(audit.reference()));
       PartnershipJournal.append(context, List.of(sample));
     }
-    append(
-        List.of(
-            new ScrutinyAuditEvent.ScrutinySampleTaken(
-                frame.from(),
-                frame.to(),
-                frame.concept(),
-                command.seed(),
-                reviews.size(),
-                hash,
-                command.blind(),
-                drawn,
-                drawn.stream().map(reviews::get).toList())));
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(
+        new ScrutinyAuditEvent.ScrutinySampleTaken(
+            frame.from(),
+            frame.to(),
+            frame.concept(),
+            command.seed(),
+            reviews.size(),
+            hash,
+            command.blind(),
+            drawn,
+            drawn.stream().map(reviews::get).toList()));
+    joint.ifPresent(events::add);
+    append(events);
     if (command.blind()) {
       drawn.stream()
           .sorted()
@@ -145,7 +166,8 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                       context.request(),
                       audit.reference(),
                       reference,
-                      reviews.getOrDefault(reference, ""))
+                      reviews.getOrDefault(reference, ""),
+                      joint.isPresent())
                       .stream())
           .filter(sampled -> !hasOpenTask(sampled) && !sampled.wasAuditedBefore())
           .forEach(
@@ -268,7 +290,8 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
                   "You have completed " + work.completed() + " of " + work.total() + " worksheets.")
               .withRemedy("Complete the others before you submit the report."));
     }
-    ScrutinyAuditEvent.ScrutinyReportSubmitted report = ScrutinyReport.assemble(audit, work);
+    ScrutinyAuditEvent.ScrutinyReportSubmitted report =
+        ScrutinyReport.assemble(audit, work, others);
     checkCitations(report.answers());
     requirePrintable(ScrutinyReport.of(audit).orElseThrow());
 

@@ -60,7 +60,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
         reference -> view(user, reference));
   }
 
-  private static String findOrOpen(CommandContext context, String typeId) {
+  static String findOrOpen(CommandContext context, String typeId) {
     Authority authority = context.authority();
     ReviewType type =
         context
@@ -93,19 +93,63 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
   /** Executes a command on the sample, a worksheet or the report. */
   public Outcome<ScrutinyAuditView> execute(
       TenantUser user, String reference, ScrutinyAuditCommand command, CommandOptions options) {
+    return execute(user, reference, command, options, Optional.empty());
+  }
+
+  /** The same, with the other partnerships' total for a report that is submitted with theirs. */
+  Outcome<ScrutinyAuditView> execute(
+      TenantUser user,
+      String reference,
+      ScrutinyAuditCommand command,
+      CommandOptions options,
+      Optional<Verdicts> others) {
+    List<Reason> crossings = crossings(user, reference, command, options);
     return runner.onCase(
         user,
         reference,
         command,
         options,
         (context, opened) -> {
-          new ScrutinyAuditCommandHandler(context, require(context, opened)).handle(command);
+          RollbackException.refuseIfAny(crossings);
+          new ScrutinyAuditCommandHandler(context, require(context, opened), others)
+              .handle(command);
           return require(context, context.openCase(reference)).view();
         },
         () -> view(user, reference));
   }
 
-  private static ScrutinyAudit require(CommandContext context, RequestContext.OpenedCase opened) {
+  /** The text that a command would save in a part of a joint audit, by field. */
+  private record JointTexts(String joint, Map<String, String> texts) {}
+
+  /** Returns why a command's text cannot be saved, if it has details of another part. */
+  private List<Reason> crossings(
+      TenantUser user, String reference, ScrutinyAuditCommand command, CommandOptions options) {
+    Function<ScrutinyAudit, Optional<JointTexts>> texts =
+        audit ->
+            audit
+                .ownSample()
+                .flatMap(sample -> audit.joint())
+                .map(
+                    joint ->
+                        new JointTexts(
+                            joint.joint(), JointNameCheck.textsOf(command, options, audit)));
+    PersonId account = user.account().orElse(user.person());
+    return queries
+        .find(
+            user,
+            request ->
+                request
+                    .open(reference)
+                    .flatMap(opened -> ScrutinyAudit.of(request, opened))
+                    .flatMap(texts))
+        .map(
+            found ->
+                new JointNameCheck(new JointParts(queries, account, found.joint()))
+                    .refusals(found.texts(), Optional.of(user.partnership())))
+        .orElse(List.of());
+  }
+
+  static ScrutinyAudit require(CommandContext context, RequestContext.OpenedCase opened) {
     return ScrutinyAudit.of(context.request(), opened)
         .orElseThrow(() -> RollbackException.notFound("audit"));
   }

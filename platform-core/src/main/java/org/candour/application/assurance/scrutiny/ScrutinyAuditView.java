@@ -20,6 +20,7 @@ import org.candour.domain.time.LondonTime;
  * @param work the sample and the draft, for their author only
  * @param recipient who must answer the report
  * @param previous the recommendations of earlier audits, for those who scrutinise
+ * @param joint the joint audit that it is part of, for its author and the readers of its report
  */
 public record ScrutinyAuditView(
     Caller caller,
@@ -33,7 +34,8 @@ public record ScrutinyAuditView(
     Optional<LocalDate> submitted,
     String recipient,
     List<Recommendation> recommendations,
-    List<Recommendation> previous) {
+    List<Recommendation> previous,
+    Optional<ScrutinyAuditEvent.JointAuditJoined> joint) {
 
   /** How far the audit of one case has got. */
   public enum CaseState {

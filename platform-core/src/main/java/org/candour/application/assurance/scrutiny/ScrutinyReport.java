@@ -52,6 +52,11 @@ public record ScrutinyReport(
 
   /** Returns empty for a draft that is not the caller's. */
   static Optional<ScrutinyReport> of(ScrutinyAudit audit) {
+    return of(audit, Optional.empty());
+  }
+
+  /** The same, with the other partnerships' total in a draft. */
+  static Optional<ScrutinyReport> of(ScrutinyAudit audit, Optional<Verdicts> others) {
     ScrutinyAuditView view = audit.view();
     if (audit.readsReport()) {
       return Optional.of(
@@ -69,7 +74,7 @@ public record ScrutinyReport(
                 of(
                     view,
                     LetterheadService.texts(audit.request()),
-                    assemble(audit, work),
+                    assemble(audit, work, others),
                     work.recommendations()));
   }
 
@@ -93,12 +98,12 @@ public record ScrutinyReport(
 
   /** Returns the draft as it would be submitted now. */
   static ScrutinyAuditEvent.ScrutinyReportSubmitted assemble(
-      ScrutinyAudit audit, ScrutinyAuditView.Work work) {
+      ScrutinyAudit audit, ScrutinyAuditView.Work work, Optional<Verdicts> others) {
     Map<String, Value> answers = answers(work.shownFindings(), work.conclusions());
     answers.put(
         ScrutinyAuditEvent.TOTALS,
         new Value.Rows(
-            new WorksheetTotals(audit, work)
+            new WorksheetTotals(audit, work, others)
                 .lines().stream()
                     .map(
                         line ->
@@ -119,7 +124,8 @@ public record ScrutinyReport(
       List<String> recommendations) {
     String period = LondonTime.format(report.from()) + " to " + LondonTime.format(report.to());
     List<Section.Line> totals = new ArrayList<>();
-    totals.add(new Section.Line("Referrals received", period));
+    totals.add(
+        new Section.Line(view.joint().isPresent() ? "Period" : "Referrals received", period));
     if (report.answers().get(ScrutinyAuditEvent.TOTALS) instanceof Value.Rows rows) {
       rows.rows()
           .forEach(
@@ -165,6 +171,33 @@ public record ScrutinyReport(
                     ? new Section.Line(answer.question(), answer.text())
                     : new Section.Line("", ((Passage.Words) passage).text()))
         .toList();
+  }
+
+  /** Returns the figure that its sample was drawn from, if it is part of a joint audit. */
+  public Optional<FigureWords> figure() {
+    return audit.joint().map(joint -> new FigureWords(joint.figure()));
+  }
+
+  /** Returns the auditor's views in this partnership; empty if the report has no such totals. */
+  public Optional<Verdicts> ownVerdicts() {
+    return counts(WorksheetTotals.AGREED, WorksheetTotals.PARTLY_AGREED, WorksheetTotals.DISAGREED);
+  }
+
+  /** Returns the unnamed total of the other partnerships, if it was submitted with theirs. */
+  public Optional<Verdicts> otherVerdicts() {
+    return counts(
+        WorksheetTotals.OTHERS_AGREED,
+        WorksheetTotals.OTHERS_PARTLY_AGREED,
+        WorksheetTotals.OTHERS_DISAGREED);
+  }
+
+  private Optional<Verdicts> counts(String agreed, String partly, String disagreed) {
+    return total(agreed).map(found -> new Verdicts(count(agreed), count(partly), count(disagreed)));
+  }
+
+  /** An erased total has no number. */
+  private int count(String label) {
+    return number(label).filter(text -> text.matches("[0-9]+")).map(Integer::parseInt).orElse(0);
   }
 
   /** Says who wrote it, for whom, and whether it has been submitted. */
@@ -248,7 +281,9 @@ public record ScrutinyReport(
   }
 
   private String purpose() {
-    return "This report gives an independent view of the partnership’s decisions on cases referred from "
+    return "This report gives an independent view of the partnership’s decisions on cases "
+        + figure().map(FigureWords::event).orElse("referred")
+        + " from "
         + period
         + ". "
         + Sentence.capitalise(audit.recipient())

@@ -22,14 +22,22 @@ import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 
-/** Totals an audit's completed worksheets. A case that is still blind is never among them. */
-record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
+/**
+ * Totals an audit's completed worksheets. A case that is still blind is never among them.
+ *
+ * @param others the unnamed total of the other partnerships in a joint audit
+ */
+record WorksheetTotals(
+    ScrutinyAudit audit, ScrutinyAuditView.Work work, Optional<Verdicts> others) {
   // Submitted reports store these labels, and their summaries find the totals by them.
   static final String SAMPLE = "Sample";
   static final String AUDITED = "Cases audited";
   static final String AGREED = "Decisions that the auditor fully agreed with";
   static final String PARTLY_AGREED = "Decisions that the auditor partly agreed with";
   static final String DISAGREED = "Decisions that the auditor disagreed with";
+  static final String OTHERS_AGREED = "Other partnerships together: fully agreed";
+  static final String OTHERS_PARTLY_AGREED = "Other partnerships together: partly agreed";
+  static final String OTHERS_DISAGREED = "Other partnerships together: disagreed";
   static final String SAME_BLIND = "Same decision reached blind";
   static final String TIMELINESS = "Timeliness of all referrals in the period";
 
@@ -54,7 +62,14 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
     lines.add(
         new Section.Line(
             "Type of review", sample.concept().map(Sentence::capitalise).orElse("All types")));
-    timeliness().ifPresent(share -> lines.add(new Section.Line(TIMELINESS, share.sentence())));
+    audit
+        .joint()
+        .map(joint -> new FigureWords(joint.figure()))
+        .ifPresentOrElse(
+            figure -> lines.add(new Section.Line("Figure audited", figure.label())),
+            () ->
+                timeliness()
+                    .ifPresent(share -> lines.add(new Section.Line(TIMELINESS, share.sentence()))));
     if (sample.drawn().isEmpty()) {
       lines.add(new Section.Line(SAMPLE, "There were no decided reviews to audit."));
       return lines;
@@ -70,8 +85,8 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
             SAMPLE,
             sample.drawn().size()
                 + " of the "
-                + Plural.count(sample.population(), "decided case")
-                + " that the auditor could read, chosen at random"));
+                + Plural.count(sample.population(), "eligible case")
+                + ", chosen at random. A decision that awaited a response or endorsement was not eligible"));
     long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
     lines.add(
         new Section.Line(
@@ -95,6 +110,13 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
                     new Section.Line(
                         "Decision challenged in " + sampled.row().reference(),
                         Sentence.capitalise(sampled.decider().name()) + " must answer")));
+    others.ifPresent(
+        total -> {
+          lines.add(new Section.Line(OTHERS_AGREED, total.agree() + " of " + total.total()));
+          lines.add(
+              new Section.Line(OTHERS_PARTLY_AGREED, total.partly() + " of " + total.total()));
+          lines.add(new Section.Line(OTHERS_DISAGREED, total.disagree() + " of " + total.total()));
+        });
     addShare(lines, "Cases in which the auditor had taken part", done, SampledCase::tookPart);
     addShare(
         lines,

@@ -254,7 +254,7 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
   }
 
   /** Lists the words of some matches, to end a message. */
-  static String listed(List<Hit> hits, String text) {
+  public static String listed(List<Hit> hits, String text) {
     List<String> words = hits.stream().map(hit -> "“" + hit.in(text) + "”").distinct().toList();
     String more =
         words.size() > MAX_QUOTED ? " There are " + (words.size() - MAX_QUOTED) + " more." : "";

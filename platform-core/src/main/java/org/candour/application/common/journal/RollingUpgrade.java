@@ -29,6 +29,7 @@ import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.family.FamilyFields;
@@ -59,6 +60,7 @@ public final class RollingUpgrade {
           QuestionEvent.QuestionChased.class,
           QuestionEvent.QuestionReplied.class,
           QuestionEvent.QuestionWithdrawn.class,
+          ScrutinyAuditEvent.JointAuditJoined.class,
           MeetingEvent.AgendaOrdered.class,
           CommentEvent.DraftSentToAgency.class,
           CommentEvent.FactCheckDeclined.class,

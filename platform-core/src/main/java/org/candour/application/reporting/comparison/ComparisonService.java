@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -74,6 +75,19 @@ public record ComparisonService(QueryRunner queries) {
         .ofType(concept)
         .only(review -> received.covers(review.referred()))
         .timeliness();
+  }
+
+  /**
+   * Returns one partnership's figures in a category as they stood on a day. It hides nothing from a
+   * blind auditor, so the caller must.
+   */
+  public static PartnershipFigures asAt(
+      RequestContext request, String category, ReportPeriod period, LocalDate day) {
+    LocalDate since = (ReviewCategories.isByOutcome(category) ? ALL_TIME : period).first();
+    ReviewSummaries summaries = new ReviewSummaryQuery(request).readSince(since).asAt(day);
+    Figures figures = Figures.of(request.caller().framework(), summaries, period);
+    return new PartnershipFigures(request.caller(), figures, summaries, false, Set.of())
+        .inCategory(category);
   }
 
   private Optional<Comparison> compare(List<Caller> callers, Comparison.Choice choice) {

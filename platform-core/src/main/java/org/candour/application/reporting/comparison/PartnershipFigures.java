@@ -53,7 +53,11 @@ public record PartnershipFigures(
 
   /** Drops the words that every partnership's name has, to fit beside a bar. */
   String shortName() {
-    return name().replaceFirst("(?<=\\S) (Safeguarding|Partnership)\\b.*", "");
+    return shortName(name());
+  }
+
+  public static String shortName(String name) {
+    return name.replaceFirst("(?<=\\S) (Safeguarding|Partnership)\\b.*", "");
   }
 
   public PartnershipFigures only(Predicate<ReviewSummary> wanted) {
@@ -200,7 +204,18 @@ public record PartnershipFigures(
         .orElse("");
   }
 
-  static String outcomeLabel(String category) {
+  /** Returns the rows behind one of the {@link #outcomes}. */
+  public List<CountedRow> decidedAs(String outcome) {
+    return blind
+        ? List.of()
+        : CountedRow.matching(
+            rows(Measure.DECISIONS),
+            row ->
+                row.review().decision().stream()
+                    .anyMatch(made -> category(made.concepts()).equals(outcome)));
+  }
+
+  public static String outcomeLabel(String category) {
     return category.isEmpty()
         ? "Other or not recorded"
         : Sentence.capitalise(category.replace('-', ' '));

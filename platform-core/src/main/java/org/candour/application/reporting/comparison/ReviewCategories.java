@@ -24,7 +24,8 @@ public final class ReviewCategories {
 
   private ReviewCategories() {}
 
-  static boolean isByOutcome(String category) {
+  /** Whether a review is in this category because of its outcome. */
+  public static boolean isByOutcome(String category) {
     return BY_OUTCOME.containsValue(category);
   }
 

@@ -1,0 +1,41 @@
+package org.candour.application.assurance.scrutiny;
+
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.figures.Measure;
+import org.candour.domain.journal.AuditFigure;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.ReportPeriod;
+
+/** Names the figure that a joint audit samples. Nothing in it belongs to one partnership. */
+public record FigureWords(AuditFigure figure) {
+  /** Returns the name of its column on the comparison, such as "No further action". */
+  public String label() {
+    return figure.outcome().map(PartnershipFigures::outcomeLabel).orElse(Measure.LATE.label());
+  }
+
+  /** Returns the title of its audit. */
+  public String title() {
+    return "Audit of “" + label() + "”";
+  }
+
+  /** Returns what happened in the period, such as "decided". */
+  public String event() {
+    return figure.outcome().isPresent() ? "decided" : "that ran past the time limit";
+  }
+
+  /** Returns a phrase such as "Rapid reviews decided from April 2025 to March 2027". */
+  public String caption() {
+    String reviews =
+        figure.concept().equals(Comparison.ALL_TYPES)
+            ? "Reviews"
+            : Sentence.capitalise(figure.concept()) + "s";
+    return reviews
+        + " "
+        + event()
+        + " from "
+        + ReportPeriod.monthOf(figure.from())
+        + " to "
+        + ReportPeriod.monthOf(figure.to());
+  }
+}
