@@ -17,7 +17,7 @@
 #elseif($kind == 'Words')
 #paragraph($report.textStyle($block) $block.keepWithNext() $block.id() $passage.text())
 #elseif($kind == 'RunIn')
-<w:p><w:pPr>#flow($report.textStyle($block) $block.keepWithNext() $block.id())</w:pPr>#run($passage.bold() true)#run($passage.rest() false)</w:p>
+<w:p><w:pPr>#flow($report.textStyle($block) $block.keepWithNext() $block.id())</w:pPr>#if($passage.before() != '')#run($passage.before() false)#end#run($passage.bold() true)#run($passage.rest() false)</w:p>
 #elseif($kind == 'Verdict')
 <w:p><w:pPr>#flow('Lead' $block.keepWithNext() $block.id())#indent()</w:pPr>#run($passage.text() true)#if($passage.detail() != '')<w:r><w:br/></w:r>#run($passage.detail() false)#end</w:p>
 #elseif($kind == 'ClosingNote')
@@ -75,7 +75,7 @@
 #set($length = $passage.percent($bar) * 57)
 <w:tr><w:trPr><w:cantSplit/></w:trPr><w:tc><w:tcPr><w:tcW w:w="4144" w:type="dxa"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:ind w:right="160"/></w:pPr>#run($bar.label() false)</w:p></w:tc>
 <w:tc><w:tcPr><w:tcW w:w="5722" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p><w:pPr>#flow('Bar' $together '')<w:tabs><w:tab w:val="left" w:pos="$length"/></w:tabs></w:pPr>
-#if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#elseif($report.style().isBriefing())#fill('B4260F')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
+#if($length > 0)<w:r><w:rPr><w:sz w:val="26"/>#if($bar.emphasised())#fill('0F385C')#elseif($report.style().hasRedBars())#fill('B4260F')#else#fill('8EB8DC')#end</w:rPr><w:tab/></w:r>#end#run('  ' false)#run($bar.text() true)</w:p></w:tc></w:tr>
 #end
 </w:tbl>#gap()
 #elseif($kind == 'Table')

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
@@ -42,7 +43,7 @@ public record OwedTask(
       return of(new TaskOwner(owner.code(), owner.name()));
     }
 
-    static Party of(TaskOwner owner) {
+    public static Party of(TaskOwner owner) {
       return new Party(owner.code(), owner.agency().isPresent() ? "" : owner.label());
     }
 
@@ -50,6 +51,16 @@ public record OwedTask(
       return code.equals(BUSINESS_UNIT.code())
           ? framework.businessUnitName()
           : StepDeadline.agencyOf(code).map(framework.register()::policyAgencyName).orElse(name);
+    }
+
+    /**
+     * Returns the name as a sentence has it: a role or group takes "the", and an agency does not.
+     */
+    public String inSentence(Framework framework) {
+      String alone = nameIn(framework);
+      return StepDeadline.agencyOf(code).isPresent()
+          ? alone
+          : "the " + Sentence.nameInSentence(alone.replaceFirst("^[Tt]he ", ""));
     }
 
     /** Whether it is this body, or its chair. */

@@ -45,19 +45,28 @@ record BoardPaper(RequestContext request) {
     boolean whole = !forPublication && day.equals(today());
     String title = whole ? title() : "Partnership overview " + period.label();
     Letterhead letterhead = LetterheadService.printed(request);
+    PaperLayout layout =
+        new PaperLayout(whole && year.isEmpty() ? current(true) : ofYear(period, whole));
+
     return new GeneratedPaper(
-            title,
+            whole ? "Board paper" : title,
             forPublication ? "OFFICIAL" : "OFFICIAL-SENSITIVE",
-            new PaperLayout(whole && year.isEmpty() ? current(true) : ofYear(period, whole))
-                .passages(
-                    year.map(chosen -> "The year " + chosen.label())
-                        .orElse(PaperLayout.LAST_12_MONTHS),
-                    PaperLayout.written("From the chair", signed(chairText))),
+            layout.passages(
+                year.map(chosen -> "The year " + chosen.label()).orElse(PaperLayout.LAST_12_MONTHS),
+                signed(chairText)),
             (whole ? "Board paper " + Sentence.day(day) : title)
                 + (forPublication ? " (for publication)" : ""),
-            Optional.empty(),
+            Optional.of(letterhead).filter(sender -> whole),
             List.of())
-        .styled(PaperLayout.style(letterhead, title, day));
+        .styled(layout.style(letterhead, title, audience(), day));
+  }
+
+  private String audience() {
+    return nextMeeting()
+        .map(MeetingRow::body)
+        .or(() -> Boards.of(request.framework()).stream().sorted().findFirst())
+        .map(body -> "For " + new Owner.OfBody(body, request.bodyName(body)).displayText())
+        .orElse("");
   }
 
   /** Returns the position today and the last 12 months, for the screen or to be circulated. */
@@ -147,14 +156,20 @@ record BoardPaper(RequestContext request) {
                 "Remove the name or other detail that may identify someone in a case."));
   }
 
-  private List<Passage> signed(String text) {
-    return text.isBlank()
-        ? List.of()
-        : List.of(
-            new Passage.Words(text.strip()),
-            new Passage.RunIn(
-                PersonNames.nameOf(request.data().names(), request.person()),
-                ", " + chairTitle().orElse("for the chair")));
+  private List<PaperLayout.Written> signed(String text) {
+    if (text.isBlank()) {
+      return List.of();
+    }
+    String author =
+        PersonNames.nameOf(request.data().names(), request.person())
+            + ", "
+            + chairTitle().orElse("for the chair");
+    return List.of(
+        new PaperLayout.Written(
+            "From the chair",
+            author,
+            List.of(new Passage.Lead("“" + text.strip() + "”")),
+            List.of()));
   }
 
   private LocalDate today() {

@@ -5,10 +5,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,17 +24,34 @@ import org.candour.domain.time.DueDates;
  * Drafts the board paper's verdict and its lists of late work.
  *
  * @param sources finds the record that an item quotes
+ * @param mainPoint says what matters more than any one of an item's tasks, if anything does
  */
-public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sources) {
+public record LateBlocks(
+    LateList late,
+    Function<LateItem, List<CountedRow>> sources,
+    Function<LateItem, String> mainPoint) {
   private static final int OLDEST_NAMED = 2;
   private static final DateTimeFormatter SHORT_DATE =
       DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
 
+  public LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sources) {
+    this(late, sources, item -> "");
+  }
+
+  static String shortDate(LocalDate day) {
+    return SHORT_DATE.format(day);
+  }
+
   public List<PaperBlock> all() {
+    return listing(late);
+  }
+
+  /** Returns the verdict on all the work, and the lists of some of it. */
+  List<PaperBlock> listing(LateList listed) {
     LateCounts counts = late.counts();
     List<LateItem> work =
-        late.items().stream().filter(item -> item.kind() != LateItem.Kind.ACTION).toList();
-    long reviews = late.ofKind(LateItem.Kind.REVIEW).size();
+        listed.items().stream().filter(item -> item.kind() != LateItem.Kind.ACTION).toList();
+    long reviews = listed.ofKind(LateItem.Kind.REVIEW).size();
     String other = reviews == 0 ? "Work" : "Reviews and other work";
     return Stream.of(
             PaperBlock.text(PaperBlock.Kind.VERDICT, counts.headline(), counts.remainder()),
@@ -56,22 +71,15 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
         .toList();
   }
 
-  /** The oldest tasks, the review's own limit and any challenge have a line. The rest share one. */
+  /** The oldest tasks, the review's own limit and any challenge have a line. */
   private Stream<PaperBlock.Line> tasks(LateItem item) {
-    Set<String> others = new LinkedHashSet<>();
     List<PaperBlock.Line> lines = new ArrayList<>();
     for (List<LateTask> same : merged(item.tasks())) {
       if (lines.size() < OLDEST_NAMED
           || same.stream()
               .anyMatch(task -> task.ofReview() || task.standing() == Standing.CHALLENGED)) {
         lines.add(line(item, lines.isEmpty() ? heading(item) : List.of("", "", ""), same));
-      } else {
-        others.add(same.get(0).name());
       }
-    }
-    if (!others.isEmpty()) {
-      String names = "Also: " + String.join("; ", others);
-      lines.add(PaperBlock.Line.of(List.of(), "", "", "", names, "", "", "", ""));
     }
     return lines.stream();
   }
@@ -119,7 +127,7 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
         item.reason().isEmpty()
             ? item.delay()
             : (Sentence.withFullStop(item.delay()) + " " + item.reason()).strip();
-    return List.of(item.title(), item.label(), reason);
+    return List.of(item.title(), item.label(), (mainPoint.apply(item) + " " + reason).strip());
   }
 
   private String date(LateTask task) {
@@ -134,7 +142,7 @@ public record LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sou
 
   private static String dateNote(LateTask task) {
     if (task.dates().isEmpty()) {
-      return "No due date";
+      return "";
     }
     DueDates dates = task.dates().get();
     String when = dates.isOverdue(dates.current()) ? ", when already late" : "";

@@ -23,6 +23,8 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
   /** What a block holds. The constants' names and the order of their columns are stored. */
   public enum Kind {
     VERDICT,
+    /** One part of the printed first page. A paper without any is printed as it was sent. */
+    SUMMARY,
     /** A line with no first cell continues the one before. */
     TASKS,
     OWED_ACTIONS,
@@ -43,6 +45,7 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
     public List<String> columns() {
       return switch (this) {
         case VERDICT, METHOD -> List.of();
+        case SUMMARY -> List.of("Reference", "When", "Subject", "Position", "Detail", "Overdue");
         case TASKS ->
             List.of("What", "From", "Reason", "Task", "Owner", "First due", "Note", "Overdue");
         case OWED_ACTIONS ->

@@ -168,12 +168,49 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
   private List<PaperBlock> whole(
       Copy copy, LateList late, List<PaperBlock> figures, ReportPeriod period) {
     Optional<String> group = copy.group();
-    List<PaperBlock> blocks = new ArrayList<>(new LateBlocks(late, this::sources).all());
+    Set<String> boards = Boards.ownerCodes(framework());
+    WaitingItems waiting =
+        new WaitingItems(
+            request,
+            summaries,
+            owner ->
+                group
+                    .map(OwedTask.Party.of(owner)::belongsTo)
+                    .orElseGet(() -> boards.contains(owner.code())));
+    List<WaitingItems.Decision> raised =
+        group.map(body -> putToBoard(body, boards)).orElse(List.of());
+    List<WaitingItems.Decision> decisions =
+        Stream.concat(raised.stream(), waiting.decisionsIn(this::isListed).stream())
+            .distinct()
+            .toList();
+    MatterTitles titles = new MatterTitles(request, summaries, copy.circulated());
+    List<FirstPage.Request> requests =
+        Stream.concat(
+                decisions.stream()
+                    .map(decision -> toDecide(decision, titles, raised.contains(decision))),
+                waiting.closures(late).map(this::toDecide))
+            .toList();
+    String deciders =
+        group.map(this::groupName).orElse("the board") + (raised.isEmpty() ? "" : " or the board");
+    LateList listed = without(decisions, late);
+
+    List<PaperBlock> blocks =
+        new ArrayList<>(new LateBlocks(late, this::sources, this::mainPoint).listing(listed));
     if (copy.incomplete()) {
       blocks.set(0, withWarning(blocks.get(0), copy.readers()));
     }
-    decisions(late, group, new MatterTitles(request, summaries, copy.circulated()))
-        .ifPresent(blocks::add);
+    if (copy.circulated()) {
+      blocks.add(FirstPage.decisions(deciders, requests));
+      blocks.addAll(new FirstPage(request, summaries, listed, this::sources).lateWork());
+    }
+    if (!requests.isEmpty()) {
+      blocks.add(
+          new PaperBlock(
+              PaperBlock.Kind.DECISIONS,
+              "For " + deciders + " to decide",
+              requests.stream().map(FirstPage.Request::listed).toList(),
+              ""));
+    }
     blocks.addAll(shown(figures));
     blocks.add(
         method(
@@ -219,56 +256,53 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         .toList();
   }
 
-  private Optional<PaperBlock> decisions(
-      LateList late, Optional<String> group, MatterTitles titles) {
+  /** Leaves out what the list of decisions would repeat. A review that is overdue always stays. */
+  private static LateList without(List<WaitingItems.Decision> decisions, LateList late) {
+    return new LateList(
+        late.day(),
+        late.droppedSince(),
+        late.items().stream()
+            .filter(
+                item ->
+                    (item.kind() == LateItem.Kind.REVIEW
+                            && item.standing() != LateItem.Standing.WAITING)
+                        || !item.reason().isEmpty()
+                        || !item.tasks().stream()
+                            .allMatch(
+                                task ->
+                                    decisions.stream()
+                                        .anyMatch(decision -> decision.covers(item, task))))
+            .toList());
+  }
 
-    Set<String> boards = Boards.ownerCodes(framework());
-    WaitingItems waiting =
-        new WaitingItems(
-            request,
-            summaries,
-            owner ->
-                group
-                    .map(OwedTask.Party.of(owner)::belongsTo)
-                    .orElseGet(() -> boards.contains(owner.code())));
-    List<WaitingItems.Decision> raised =
-        group.map(body -> putToBoard(body, boards)).orElse(List.of());
-    List<PaperBlock.Line> lines =
-        Stream.concat(
-                Stream.concat(raised.stream(), waiting.decisionsIn(this::isListed).stream())
-                    .distinct()
-                    .map(
-                        decision ->
-                            PaperBlock.Line.of(
-                                    List.of(new CountedRow(decision.review(), summaries.day())),
-                                    decision.step().taskName(),
-                                    titles.name(decision.review()),
-                                    ((raised.contains(decision) ? "For the board. " : "")
-                                            + decision.detail())
-                                        .strip())
-                                .linkedTo(
-                                    Optional.of(decision.review())
-                                        .filter(summaries::canOpen)
-                                        .map(ReviewSummary::path))),
-                waiting
-                    .closures(late)
-                    .map(
-                        closure ->
-                            PaperBlock.Line.of(
-                                    sources(closure.action()),
-                                    ClosureDecision.TITLE,
-                                    closure.subject(),
-                                    closure.detail())
-                                .linkedTo(closure.action().path())))
-            .toList();
-    String heading =
-        "For "
-            + group.map(this::groupName).orElse("the board")
-            + (raised.isEmpty() ? "" : " or the board")
-            + " to decide";
-    return lines.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new PaperBlock(PaperBlock.Kind.DECISIONS, heading, lines, ""));
+  private String mainPoint(LateItem item) {
+    return FirstPage.reviewOf(item, summaries)
+        .flatMap(review -> ReviewProgressWords.timeUndecided(framework(), review, summaries.day()))
+        .map(time -> "No recorded decision after " + time + ".")
+        .orElse("");
+  }
+
+  private FirstPage.Request toDecide(
+      WaitingItems.Decision decision, MatterTitles titles, boolean forBoard) {
+    return new FirstPage.Request(
+        decision.step().taskName(),
+        titles.name(decision.review()),
+        forBoard ? "For the board." : "",
+        decision.when(summaries.day()),
+        decision.isOverdue(summaries.day()),
+        List.of(new CountedRow(decision.review(), summaries.day())),
+        Optional.of(decision.review()).filter(summaries::canOpen).map(ReviewSummary::path));
+  }
+
+  private FirstPage.Request toDecide(ClosureDecision closure) {
+    return new FirstPage.Request(
+        ClosureDecision.TITLE,
+        closure.subject(),
+        closure.detail(),
+        "",
+        false,
+        sources(closure.action()),
+        closure.action().path());
   }
 
   /** Returns what the board must decide in a group's own business, other than its reports. */

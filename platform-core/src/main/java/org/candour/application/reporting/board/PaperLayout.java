@@ -18,33 +18,36 @@ public record PaperLayout(List<PaperBlock> blocks) {
   public static final String LAST_12_MONTHS = "The last 12 months";
 
   static final String YES = "Yes";
+  private static final String APPENDIX = "Appendix: the actions";
   private static final String LATE = "Late or waiting";
   private static final String EARLIER_LATE = "Late, delayed, postponed or dropped";
 
-  public static ReportStyle style(Letterhead letterhead, String title, LocalDate day) {
-    return ReportStyle.briefing(
-        letterhead.organisation() + ": the position on " + Sentence.day(day), title);
+  /**
+   * Returns the paper's style.
+   *
+   * @param audience begins its subtitle, such as "For the Executive Board"; may be empty
+   */
+  public ReportStyle style(Letterhead letterhead, String footer, String audience, LocalDate day) {
+    String position = "the position on " + Sentence.day(day);
+    String header = letterhead.organisation() + ": " + position;
+    return hasFirstPage()
+        ? ReportStyle.board(
+            (audience.isEmpty() ? "" : audience + " · ") + Sentence.capitalise(position),
+            header,
+            footer)
+        : ReportStyle.briefing(header, footer);
   }
 
-  /** Returns what someone wrote for the paper, in a box below its heading, unless it is empty. */
-  public static List<Passage> written(String heading, List<Passage> text) {
-    return text.isEmpty()
-        ? List.of()
-        : List.of(new Passage.Heading(heading), new Passage.Panel("", "", text));
-  }
-
-  /** Returns the paper, given the heading of its figures and what was {@link #written} for it. */
-  public List<Passage> passages(String period, List<Passage> written) {
+  /**
+   * Returns the paper.
+   *
+   * @param period the heading of its figures
+   * @param written what people wrote for it, each under its heading
+   */
+  public List<Passage> passages(String period, List<Written> written) {
+    boolean firstPage = hasFirstPage();
     return Stream.<List<? extends Passage>>of(
-            ofKind(PaperBlock.Kind.VERDICT)
-                .map(block -> new Passage.Verdict(block.heading() + ".", block.note()))
-                .toList(),
-            chapter(
-                ofKind(PaperBlock.Kind.LATE).findAny().isPresent() ? EARLIER_LATE : LATE,
-                late().stream()),
-            ofKind(PaperBlock.Kind.DECISIONS)
-                .flatMap(block -> chapter(block.heading(), content(block)).stream())
-                .toList(),
+            firstPage ? firstPage(written) : openingAsSent(),
             chapter(
                 period,
                 figures().stream()
@@ -52,15 +55,77 @@ public record PaperLayout(List<PaperBlock> blocks) {
                         block ->
                             Stream.concat(
                                 Stream.of(new Passage.Heading(block.heading())), content(block)))),
-            written,
+            written.stream()
+                .flatMap(each -> firstPage ? each.tables().stream() : each.boxed())
+                .toList(),
             ofKind(PaperBlock.Kind.METHOD)
                 .map(
                     block ->
                         new Passage.ClosingNote(
                             new Passage.RunIn(block.heading() + ".", " " + block.note())))
-                .toList())
+                .toList(),
+            chapter(
+                APPENDIX,
+                ofKind(PaperBlock.Kind.OWED_ACTIONS)
+                    .filter(block -> firstPage)
+                    .map(PaperLayout::actions)))
         .<Passage>flatMap(List::stream)
         .toList();
+  }
+
+  /**
+   * What someone wrote for the paper.
+   *
+   * @param author may be empty, as may the text
+   * @param tables any that the policy adds to the same section
+   */
+  public record Written(String heading, String author, List<Passage> text, List<Passage> tables) {
+    private Stream<Passage> boxed() {
+      return Stream.concat(
+          text.isEmpty()
+              ? Stream.empty()
+              : Stream.of(new Passage.Heading(heading), new Passage.Panel("", "", text)),
+          tables.stream());
+    }
+  }
+
+  private boolean hasFirstPage() {
+    return ofKind(PaperBlock.Kind.SUMMARY).findAny().isPresent();
+  }
+
+  private List<Passage> firstPage(List<Written> written) {
+    Stream<Passage.Labelled.Row> position =
+        ofKind(PaperBlock.Kind.VERDICT).map(PaperLayout::position);
+    Stream<Passage.Labelled.Row> words =
+        written.stream()
+            .filter(each -> !each.text().isEmpty())
+            .map(
+                each -> new Passage.Labelled.Row(each.heading(), true, each.author(), each.text()));
+    List<Passage> page =
+        new ArrayList<>(List.of(Passage.Panel.of(Stream.concat(position, words).toList())));
+    ofKind(PaperBlock.Kind.SUMMARY)
+        .forEach(block -> page.addAll(chapter(block.heading(), content(block))));
+    return page;
+  }
+
+  private static Passage.Labelled.Row position(PaperBlock verdict) {
+    Passage headline = new Passage.Outcome(verdict.heading() + ".");
+    return new Passage.Labelled.Row(
+        "The position", true, "", Stream.concat(Stream.of(headline), content(verdict)).toList());
+  }
+
+  /** Lays out a paper that an earlier release sent, or one that has only figures. */
+  private List<Passage> openingAsSent() {
+    List<Passage> opening = new ArrayList<>();
+    ofKind(PaperBlock.Kind.VERDICT)
+        .forEach(block -> opening.add(new Passage.Verdict(block.heading() + ".", block.note())));
+    opening.addAll(
+        chapter(
+            ofKind(PaperBlock.Kind.LATE).findAny().isPresent() ? EARLIER_LATE : LATE,
+            late().stream()));
+    ofKind(PaperBlock.Kind.DECISIONS)
+        .forEach(block -> opening.addAll(chapter(block.heading(), content(block))));
+    return opening;
   }
 
   public List<PaperBlock> figures() {
@@ -71,9 +136,10 @@ public record PaperLayout(List<PaperBlock> blocks) {
     return blocks.stream().filter(block -> block.kind() == kind);
   }
 
-  private static List<Passage> chapter(String heading, Stream<? extends Passage> content) {
+  private List<Passage> chapter(String heading, Stream<? extends Passage> content) {
     List<Passage> passages =
-        Stream.<Passage>concat(Stream.of(new Passage.Chapter(heading, true)), content).toList();
+        Stream.<Passage>concat(Stream.of(new Passage.Chapter(heading, !hasFirstPage())), content)
+            .toList();
     return passages.size() == 1 ? List.of() : passages;
   }
 
@@ -152,6 +218,9 @@ public record PaperLayout(List<PaperBlock> blocks) {
   private static Passage lines(PaperBlock block) {
     List<List<String>> rows = block.rows();
     return switch (block.kind()) {
+      case SUMMARY ->
+          new Passage.Labelled(
+              block.lines().stream().map(SummaryLine::of).map(SummaryLine::row).toList());
       case DECISIONS ->
           new Passage.Numbered(
               rows.stream()

@@ -18,7 +18,9 @@ import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.late.Boards;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -68,7 +70,25 @@ final class WaitingItems {
   }
 
   /** A decision that can be made now. */
-  record Decision(ReviewSummary review, Step step, Optional<LocalDate> due) {
+  record Decision(ReviewSummary review, Step step, Optional<LocalDate> due, LocalDate since) {
+
+    boolean isOverdue(LocalDate day) {
+      return due.filter(day::isAfter).isPresent();
+    }
+
+    /** Returns its due date or, without one, how long it has waited. */
+    String when(LocalDate day) {
+      return due.map(date -> (isOverdue(day) ? "Was due " : "Due ") + LateBlocks.shortDate(date))
+          .orElseGet(() -> since.isBefore(day) ? "Waiting " + SummaryLine.time(since, day) : "");
+    }
+
+    /** Whether an item of late work says no more than that this decision is waiting. */
+    boolean covers(LateItem item, LateTask task) {
+      return review.reference().equals(item.reference())
+          && review.review().equals(item.id())
+          && step.taskName().equals(task.name());
+    }
+
     String detail() {
       return due.map(day -> "Due " + LondonTime.format(day) + ".").orElse("");
     }
@@ -161,7 +181,7 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(
             type -> wantedSteps(type).filter(step -> step.id().equals(task.step())).findFirst())
-        .map(step -> new Decision(review, step, task.lastDay()));
+        .map(step -> new Decision(review, step, task.lastDay(), task.timing().since()));
   }
 
   private Stream<Step> wantedSteps(ReviewType type) {

@@ -30,16 +30,20 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
   }
 
   private GeneratedPaper boardPaper(PaperLayout layout) {
-    List<Passage> written = new ArrayList<>();
-    for (PeriodReportView.Section section : report.sections()) {
-      written.addAll(
-          PaperLayout.written(section.template().name(), section.printed(draft).passages()));
-      written.addAll(
-          TablePassages.of(
-              section.tables().stream()
-                  .filter(table -> !BoardPaperTables.holdsBlock(table))
-                  .toList()));
-    }
+    List<PaperLayout.Written> written =
+        report.sections().stream()
+            .map(
+                section ->
+                    new PaperLayout.Written(
+                        section.template().name(),
+                        "",
+                        section.printed(draft).passages(),
+                        TablePassages.of(
+                            section.tables().stream()
+                                .filter(table -> !BoardPaperTables.holdsBlock(table))
+                                .toList())))
+            .toList();
+
     return SectionedDocument.paper(
             report.title(),
             layout.passages(BoardPaperTables.figuresHeading(report), written),
@@ -47,7 +51,7 @@ record PeriodReportPaper(PeriodReportView report, Letterhead letterhead, boolean
             report.title().replace(",", ""),
             draft,
             letterhead)
-        .styled(PaperLayout.style(letterhead, report.title(), report.asAt()));
+        .styled(layout.style(letterhead, report.title(), "", report.asAt()));
   }
 
   private GeneratedPaper build() {

@@ -26,7 +26,7 @@ public final class FittedTables {
                 .map(
                     row ->
                         new Passage.Labelled.Row(
-                            row.label(), row.bold(), row.note(), in(row.passages())))
+                            row.label(), row.bold(), row.note(), row.urgent(), in(row.passages())))
                 .toList();
         fitted.add(new Passage.Labelled(labelled.heading(), labelled.detail(), rows));
       } else {

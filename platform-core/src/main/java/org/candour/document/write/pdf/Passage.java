@@ -38,8 +38,19 @@ public sealed interface Passage {
   /** Small print, such as how a figure is counted. */
   record Note(String text) implements Passage {}
 
-  /** A paragraph whose first words are bold. Any space or comma between them is in {@code rest}. */
-  record RunIn(String bold, String rest) implements Passage {}
+  /**
+   * A paragraph in which some words are bold, usually the first. Any space or comma beside them is
+   * in {@code before} or {@code rest}.
+   */
+  record RunIn(String before, String bold, String rest) implements Passage {
+    public RunIn(String bold, String rest) {
+      this("", bold, rest);
+    }
+
+    public String plain() {
+      return before + bold + rest;
+    }
+  }
 
   /**
    * The large sentence that opens a paper or its summary, in bold, and a line that qualifies it,
@@ -80,10 +91,16 @@ public sealed interface Passage {
      *
      * @param bold true for a name or a fixed label, and false for a question
      * @param note small print below the label, such as "Referral, as at 4 Jan 2027"
+     * @param urgent whether the note is red, because it says that something is overdue
      */
-    public record Row(String label, boolean bold, String note, List<Passage> passages) {
+    public record Row(
+        String label, boolean bold, String note, boolean urgent, List<Passage> passages) {
       public Row {
         passages = List.copyOf(passages);
+      }
+
+      public Row(String label, boolean bold, String note, List<Passage> passages) {
+        this(label, bold, note, false, passages);
       }
 
       /** A row under a name or a fixed label, in bold. */
@@ -141,10 +158,7 @@ public sealed interface Passage {
     public Items plain() {
       return new Items(
           IntStream.range(0, items.size())
-              .mapToObj(
-                  i ->
-                      new Items.Item(
-                          (i + 1) + ".", items.get(i).bold() + items.get(i).rest(), List.of()))
+              .mapToObj(i -> new Items.Item((i + 1) + ".", items.get(i).plain(), List.of()))
               .toList());
     }
   }

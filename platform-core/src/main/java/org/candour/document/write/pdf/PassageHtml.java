@@ -201,7 +201,7 @@ final class PassageHtml {
   }
 
   private void runIn(String name, Passage.RunIn runIn) {
-    out.append('<').append(name).append('>');
+    out.append('<').append(name).append('>').append(escape(runIn.before()));
     text("b", "", runIn.bold());
     out.append(escape(runIn.rest())).append("</").append(name).append('>');
   }
@@ -231,7 +231,7 @@ final class PassageHtml {
       } else {
         text("p", "", row.label());
       }
-      text("p", " class=\"note\"", row.note());
+      text("p", row.urgent() ? " class=\"note urgent\"" : " class=\"note\"", row.note());
       out.append("</th><td class=\"said\">");
       block.inRow(index).forEach(this::block);
       out.append("</td></tr>");

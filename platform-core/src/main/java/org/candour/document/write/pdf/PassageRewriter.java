@@ -101,17 +101,18 @@ public record PassageRewriter(UnaryOperator<String> change) {
     throw new IllegalArgumentException("Cannot rewrite " + passage.getClass().getSimpleName());
   }
 
-  /** The two parts are changed as one, because a sentence may run from one into the other. */
+  /** The parts are changed as one, because a sentence may run from one into the other. */
   private Passage.RunIn runIn(Passage.RunIn runIn) {
-    String whole = text(runIn.bold() + runIn.rest());
-    return whole.startsWith(runIn.bold())
-        ? new Passage.RunIn(runIn.bold(), whole.substring(runIn.bold().length()))
+    String whole = text(runIn.plain());
+    String opening = runIn.before() + runIn.bold();
+    return whole.startsWith(opening)
+        ? new Passage.RunIn(runIn.before(), runIn.bold(), whole.substring(opening.length()))
         : new Passage.RunIn("", whole);
   }
 
   private Passage.Labelled.Row row(Passage.Labelled.Row row) {
     return new Passage.Labelled.Row(
-        text(row.label()), row.bold(), text(row.note()), rewrite(row.passages()));
+        text(row.label()), row.bold(), text(row.note()), row.urgent(), rewrite(row.passages()));
   }
 
   private Passage.Table table(Passage.Table table) {

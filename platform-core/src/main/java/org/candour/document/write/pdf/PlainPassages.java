@@ -47,7 +47,7 @@ public final class PlainPassages {
       return facts.facts().stream().map(fact -> new Passage.Answer(fact.label(), fact.value()));
     }
     if (passage instanceof Passage.RunIn runIn) {
-      return words(runIn.bold() + runIn.rest());
+      return words(runIn.plain());
     }
     if (passage instanceof Passage.Verdict verdict) {
       return Stream.concat(words(verdict.text()), words(verdict.detail()));

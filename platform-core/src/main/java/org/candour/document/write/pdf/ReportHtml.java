@@ -27,7 +27,7 @@ final class ReportHtml {
     if (style.cover().isPresent()) {
       return "covered";
     }
-    if (style.isBriefing()) {
+    if (style.hasRedBars()) {
       return "briefing";
     }
     return paper.isLetter() ? "letter" : "paper";

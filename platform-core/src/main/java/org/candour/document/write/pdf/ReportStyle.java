@@ -29,7 +29,9 @@ public record ReportStyle(
     FULL_WIDTH,
     /** Text lines up with the answers in {@link Passage.Labelled} rows. */
     MARGIN,
-    /** A short paper for a board, which has no letterhead. */
+    /** A paper for a board, whose text has the width of the page. */
+    BOARD,
+    /** The same without a letterhead, as an earlier release sent it. */
     BRIEFING
   }
 
@@ -57,16 +59,23 @@ public record ReportStyle(
     return new ReportStyle(kind, subtitle, footer, cover, header, words);
   }
 
-  /**
-   * A short paper for a meeting, with a plain title. Its charts emphasise what went well, and draw
-   * the other bars in red.
-   */
+  /** As {@link #fullWidth}, for a board. */
+  public static ReportStyle board(String subtitle, String header, String footer) {
+    return new ReportStyle(Kind.BOARD, subtitle, footer, Optional.empty(), header, "");
+  }
+
+  /** A short paper for a meeting, with a plain title. */
   public static ReportStyle briefing(String header, String footer) {
     return new ReportStyle(Kind.BRIEFING, "", footer, Optional.empty(), header, "");
   }
 
   public boolean hasMargin() {
     return kind == Kind.MARGIN;
+  }
+
+  /** Whether its charts emphasise what went well, and draw the other bars in red. */
+  public boolean hasRedBars() {
+    return kind == Kind.BOARD || isBriefing();
   }
 
   public boolean isBriefing() {

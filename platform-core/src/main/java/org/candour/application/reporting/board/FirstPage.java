@@ -1,0 +1,172 @@
+package org.candour.application.reporting.board;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.application.reporting.late.LateList;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.Task;
+
+/**
+ * Drafts what a chair reads aloud after the position: the decisions to make, each late review, and
+ * the actions of each organisation.
+ *
+ * @param sources finds the record that an item quotes
+ */
+record FirstPage(
+    RequestContext request,
+    ReviewSummaries summaries,
+    LateList late,
+    Function<LateItem, List<CountedRow>> sources) {
+
+  /** Returns the decisions, under the name of whoever must make them, such as "the board". */
+  static PaperBlock decisions(String deciders, List<Request> requests) {
+    return new PaperBlock(
+        PaperBlock.Kind.SUMMARY,
+        Sentence.capitalise(deciders) + " is asked to",
+        IntStream.range(0, requests.size())
+            .mapToObj(index -> requests.get(index).numbered(index + 1))
+            .toList(),
+        requests.isEmpty() ? "There is nothing for " + deciders + " to decide." : "");
+  }
+
+  /**
+   * Something to decide.
+   *
+   * @param when its due date, or how long it has waited; may be empty
+   */
+  record Request(
+      String task,
+      String about,
+      String detail,
+      String when,
+      boolean overdue,
+      List<CountedRow> sources,
+      Optional<String> path) {
+
+    private PaperBlock.Line numbered(int number) {
+      return new SummaryLine(
+              "",
+              when,
+              "",
+              number + ". " + task + ":",
+              (Sentence.withFullStop(about) + " " + detail).strip(),
+              overdue)
+          .quoting(sources);
+    }
+
+    /** Returns its line on the screen. */
+    PaperBlock.Line listed() {
+      return PaperBlock.Line.of(
+              sources, task, about, (detail + " " + Sentence.withFullStop(when)).strip())
+          .linkedTo(path);
+    }
+  }
+
+  List<PaperBlock> lateWork() {
+    Map<String, List<Task>> tasks = tasks();
+    List<LateItem> other =
+        late.items().stream()
+            .filter(
+                item -> item.kind() != LateItem.Kind.REVIEW && item.kind() != LateItem.Kind.ACTION)
+            .toList();
+    return Stream.of(
+            block(
+                "Reviews that are late or waiting",
+                late.ofKind(LateItem.Kind.REVIEW).stream().map(item -> line(item, tasks))),
+            block(
+                "Other work that is late or waiting",
+                other.stream().map(item -> line(item, tasks))),
+            block("Actions that are late, postponed or dropped", actions()))
+        .filter(block -> !block.lines().isEmpty())
+        .toList();
+  }
+
+  /** Returns the review or item of business that is late. */
+  static Optional<ReviewSummary> reviewOf(LateItem item, ReviewSummaries summaries) {
+    if (item.kind() != LateItem.Kind.REVIEW && item.kind() != LateItem.Kind.BUSINESS) {
+      return Optional.empty();
+    }
+    return summaries.includingConflicts().stream()
+        .filter(
+            row ->
+                row.imported()
+                    ? row.subject().equals(item.id())
+                    : row.reference().equals(item.reference()) && row.review().equals(item.id()))
+        .findFirst();
+  }
+
+  private Map<String, List<Task>> tasks() {
+    List<String> cases =
+        late.items().stream()
+            .flatMap(item -> reviewOf(item, summaries).stream())
+            .filter(row -> !row.imported())
+            .map(ReviewSummary::subject)
+            .distinct()
+            .toList();
+    return request.repository(TaskRepository.class).ofCases(request.partnership(), cases, Set.of());
+  }
+
+  /** A task that is not late could give away the outcome to a reader who cannot open the case. */
+  private PaperBlock.Line line(LateItem item, Map<String, List<Task>> tasks) {
+    Optional<ReviewProgressWords> progress =
+        reviewOf(item, summaries)
+            .map(
+                review ->
+                    new ReviewProgressWords(
+                        request.framework(),
+                        review,
+                        tasks.getOrDefault(review.subject(), List.of()).stream()
+                            .filter(task -> task.concerns(review.review()) && canBeDone(task))
+                            .toList(),
+                        late.day()))
+            .map(words -> item.path().isPresent() ? words : words.onlyListedIn(item));
+    return new LateSentences(item, progress, late.day()).line().quoting(sources.apply(item));
+  }
+
+  /** Chasing and booking ahead only stand in for work that another task names. */
+  private boolean canBeDone(Task task) {
+    return task.unqueued().isCurrent(request.now())
+        && !task.rank().awaitsInputs()
+        && task.kind() != Task.Kind.CHASE
+        && task.kind() != Task.Kind.BOOK_AHEAD;
+  }
+
+  /** Those with the most overdue actions come first. */
+  private Stream<PaperBlock.Line> actions() {
+    Map<String, List<LateItem>> byOwner =
+        late.ofKind(LateItem.Kind.ACTION).stream()
+            .collect(
+                Collectors.groupingBy(
+                    item -> item.lead().owner(), LinkedHashMap::new, Collectors.toList()));
+    return byOwner.entrySet().stream()
+        .sorted(
+            Comparator.comparingLong(
+                owned -> -LateCounts.of(owned.getValue()).count(Standing.OVERDUE)))
+        .map(
+            owned ->
+                new OwnerActions(
+                        owned.getKey(), owned.getValue().stream().map(LateItem::lead).toList())
+                    .line()
+                    .quoting(List.of()));
+  }
+
+  private static PaperBlock block(String heading, Stream<PaperBlock.Line> lines) {
+    return new PaperBlock(PaperBlock.Kind.SUMMARY, heading, lines.toList(), "");
+  }
+}

@@ -1,0 +1,129 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.application.reporting.late.LateTask;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+
+/**
+ * Words one late review, or other piece of work, in a sentence or two. What matters most comes
+ * first, such as the lack of a decision.
+ *
+ * @param progress empty for work that is not a review or an item of business
+ */
+record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, LocalDate day) {
+
+  SummaryLine line() {
+    Optional<String> undecided = progress.flatMap(ReviewProgressWords::timeUndecided);
+    if (undecided.isPresent()) {
+      return line("has no recorded decision after " + undecided.get() + ".", delay(), next());
+    }
+    Optional<Step.Obligation> unsent = progress.flatMap(words -> words.unsent(item));
+    if (unsent.isPresent()) {
+      String recipients =
+          Sentence.and(unsent.get().recipients().stream().map(Owner::displayText).toList());
+      return line(
+          "was decided, but its report is not recorded as sent", "to " + recipients + ".", delay());
+    }
+
+    LateTask lead = item.lead();
+    if (lead.standing() == Standing.OVERDUE) {
+      return line(
+          isOwnDate(lead) ? "is " + timeSince(lead) + " overdue." : "has an overdue task.",
+          delay(),
+          next());
+    }
+    if (!item.delay().isEmpty()) {
+      return line("is " + Sentence.uncapitalise(item.delay()) + ".", next());
+    }
+    return lead.standing() == Standing.WAITING ? waiting(lead) : line(position(lead), next());
+  }
+
+  private String position(LateTask lead) {
+    if (lead.standing() == Standing.CHALLENGED) {
+      return "has been challenged or sent back.";
+    }
+    if (lead.standing() == Standing.PAST_TARGET) {
+      return isOwnDate(lead)
+          ? "is " + timeSince(lead) + " past its target date."
+          : "has a task that is past its target date.";
+    }
+    String until = Sentence.day(lead.dates().orElseThrow().current());
+    return (isOwnDate(lead) ? "has been" : "has a task that was") + " postponed to " + until + ".";
+  }
+
+  private SummaryLine waiting(LateTask lead) {
+    return progress
+        .flatMap(
+            words ->
+                words
+                    .next(item)
+                    .flatMap(
+                        task ->
+                            words
+                                .forOwner(task)
+                                .map(what -> line("has waited " + words.timeWaited(task), what))))
+        .orElseGet(() -> line("has waited " + timeSince(lead) + ".", next()));
+  }
+
+  private boolean isOwnDate(LateTask task) {
+    return task.ofReview() || progress.isEmpty();
+  }
+
+  private String delay() {
+    return item.delay().isEmpty() ? "" : "It is " + Sentence.uncapitalise(item.delay()) + ".";
+  }
+
+  private String next() {
+    LateTask worst = item.tasks().get(0);
+    return progress
+        .filter(words -> worst.standing() != Standing.CHALLENGED)
+        .flatMap(words -> words.next(item).map(words::sentence))
+        .orElseGet(
+            () ->
+                worst.name().equals(item.title())
+                    ? "Owner: " + worst.owner() + "."
+                    : "Next: " + worst.name() + " (" + worst.owner() + ").");
+  }
+
+  private String timeSince(LateTask task) {
+    return SummaryLine.time(task.first().orElseThrow(), day);
+  }
+
+  private SummaryLine line(String position, String... details) {
+    LateTask lead = item.lead();
+    boolean overdue = lead.standing() == Standing.OVERDUE;
+    String reason = item.reason().isEmpty() ? "" : "“" + item.reason() + "”";
+    return new SummaryLine(
+        item.label(),
+        lead.dates().map(dates -> dateLabel(lead) + LateBlocks.shortDate(dates.first())).orElse(""),
+        subject(),
+        position,
+        Stream.concat(Stream.of(details), Stream.of(reason))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(" ")),
+        overdue);
+  }
+
+  private static String dateLabel(LateTask task) {
+    if (task.standing() == Standing.OVERDUE) {
+      return "Was due ";
+    }
+    return task.target() ? "Target " : "First due ";
+  }
+
+  /** A review is known by its type, and other work by its own name. */
+  private String subject() {
+    if (item.kind() == LateItem.Kind.BUSINESS || item.kind() == LateItem.Kind.RECURRING_TASK) {
+      return "“" + item.title() + "”";
+    }
+    String type = Sentence.nameInSentence(item.title());
+    return (type.matches("(?is)[aeiou].*") ? "An " : "A ") + type;
+  }
+}

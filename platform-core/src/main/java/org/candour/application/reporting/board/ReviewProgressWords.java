@@ -1,0 +1,156 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.summary.PastReviewSummariser;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.OwedTask;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.Task;
+
+/**
+ * Says how far a review has got, and what it is waiting for.
+ *
+ * @param tasks those of its tasks that can be done now, and that the reader may know of
+ */
+record ReviewProgressWords(
+    Framework framework, ReviewSummary review, List<Task> tasks, LocalDate day) {
+
+  /** Such as "4 months". Empty if it has its decision, or is not one that makes a decision. */
+  static Optional<String> timeUndecided(Framework framework, ReviewSummary review, LocalDate day) {
+    return framework
+        .pathway(review.type())
+        .filter(
+            type -> review.countsAsReferral() && review.isRunning() && review.decision().isEmpty())
+        .filter(type -> !PastReviewSummariser.outcomes(type).isEmpty())
+        .map(type -> SummaryLine.time(review.referred(), day));
+  }
+
+  Optional<String> timeUndecided() {
+    return timeUndecided(framework, review, day);
+  }
+
+  /** Returns the duty to send the outcome, if that is what its overdue time limit still needs. */
+  Optional<Step.Obligation> unsent(LateItem item) {
+    if (review.decision().isEmpty()
+        || review.limit().filter(limit -> limit.isOverdue(day)).isEmpty()) {
+      return Optional.empty();
+    }
+    return framework.pathway(review.type()).stream()
+        .flatMap(type -> FirstLimit.stepsOf(type).stream())
+        .filter(step -> item.tasks().stream().anyMatch(task -> task.name().equals(step.taskName())))
+        .filter(Step.Obligation.class::isInstance)
+        .map(Step.Obligation.class::cast)
+        .filter(duty -> !duty.recipients().isEmpty())
+        .findFirst();
+  }
+
+  /**
+   * Returns the oldest task, among those that are behind if any is. A decision waits for its
+   * returns before anything else.
+   */
+  Optional<Task> next(LateItem item) {
+    boolean undecided = timeUndecided().isPresent();
+    return tasks.stream()
+        .min(
+            Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
+                .thenComparing(task -> !isListed(task, item))
+                .thenComparing(task -> task.timing().since())
+                .thenComparing(task -> task.rank().position()));
+  }
+
+  ReviewProgressWords onlyListedIn(LateItem item) {
+    return new ReviewProgressWords(
+        framework, review, tasks.stream().filter(task -> isListed(task, item)).toList(), day);
+  }
+
+  private boolean isListed(Task task, LateItem item) {
+    Set<String> names =
+        Stream.concat(Stream.of(task.name()), step(task).map(Step::taskName).stream())
+            .collect(Collectors.toSet());
+    return item.tasks().stream().anyMatch(late -> names.contains(late.name()));
+  }
+
+  /** Returns a whole sentence about a task. */
+  String sentence(Task task) {
+    if (task.kind().isForAgency()) {
+      return "It is waiting " + forAgencies(task);
+    }
+    return forOwner(task)
+        .map(words -> "It has waited " + timeWaited(task) + " " + words)
+        .orElseGet(() -> "Next: " + name(task) + " (" + owner(task).nameIn(framework) + ").");
+  }
+
+  String timeWaited(Task task) {
+    return SummaryLine.time(task.timing().since(), day);
+  }
+
+  /** Such as "for the Review Group to commission a reviewer." Empty if it is not an instruction. */
+  Optional<String> forOwner(Task task) {
+    if (task.kind().isForAgency()) {
+      return Optional.of(forAgencies(task));
+    }
+    boolean unnamed =
+        step(task)
+            .filter(step -> step.labels().task().isEmpty() && step.name().equals(name(task)))
+            .isPresent();
+    return unnamed
+        ? Optional.empty()
+        : Optional.of(
+            "for "
+                + owner(task).inSentence(framework)
+                + " to "
+                + Sentence.withFullStop(Sentence.uncapitalise(name(task))));
+  }
+
+  private String forAgencies(Task task) {
+    long agencies = tasks.stream().filter(task::isSameWorkAs).count();
+    boolean returns = task.kind() == Task.Kind.RETURN;
+    return agencies > 1
+        ? "for " + (returns ? "returns" : "replies") + " from " + agencies + " agencies."
+        : "for a "
+            + (returns ? "return" : "reply")
+            + " from "
+            + owner(task).inSentence(framework)
+            + ".";
+  }
+
+  private String name(Task task) {
+    return groupStep(task).map(Step::taskName).orElse(task.name());
+  }
+
+  private OwedTask.Party owner(Task task) {
+    return groupStep(task)
+        .map(step -> OwedTask.Party.of(step.owner()))
+        .orElseGet(() -> OwedTask.Party.of(task.owner()));
+  }
+
+  /** The business unit books and records a group's step, but the group owes it. */
+  private Optional<Step> groupStep(Task task) {
+    return step(task)
+        .filter(step -> step.owner() instanceof Owner.OfBody)
+        .filter(
+            step ->
+                task.kind() == Task.Kind.BOOK
+                    || task.kind() == Task.Kind.DECIDE_AT_MEETING
+                    || task.kind() == Task.Kind.APPROVE
+                    || task.name().equals(step.taskName()));
+  }
+
+  private Optional<Step> step(Task task) {
+    return framework
+        .pathway(review.type())
+        .filter(type -> task.kind().isStep() && task.review().equals(review.review()))
+        .flatMap(type -> type.step(task.step()));
+  }
+}
