@@ -1,7 +1,9 @@
 package org.candour.engine.actions;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionEvent;
@@ -36,6 +38,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
@@ -44,6 +47,8 @@ import org.candour.engine.validation.ValidationResult;
 /**
  * Validates agreeing, changing, reporting on and closing actions. The business unit manages
  * actions, and the responsible agency reports progress. Lateness is flagged.
+ *
+ * @param ownsStep whether a step of a review is the author's to take
  */
 public record ActionValidator(
     Authority authority,
@@ -51,6 +56,7 @@ public record ActionValidator(
     Assessment now,
     CaseFile caseFile,
     Proposal proposal,
+    BiPredicate<ReviewStatus, StepStatus> ownsStep,
     ValidationResult result) {
   private static final String REASON = "reason";
   private static final String NO_MEASURE = "Enter how the action’s success will be measured.";
@@ -75,7 +81,9 @@ public record ActionValidator(
         result.addViolation(
             Reason.authority("Only the scrutineer can add a recommendation to their report."));
       }
-    } else if (!isInSignedReport(event) && !authority.isBusinessUnit(proposal.by().person())) {
+    } else if (!isInSignedReport(event)
+        && !authority.isBusinessUnit(proposal.by().person())
+        && !isForOwnStep(event)) {
       result.addViolation(
           Reason.authority("Only the business unit can manage recommendations and actions.")
               .withRemedy("Ask the business unit to record it."));
@@ -110,6 +118,39 @@ public record ActionValidator(
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
+  }
+
+  /** The owner of a step that makes a plan can add what it needs, until the step is done. */
+  private boolean isForOwnStep(ActionPlanEvent event) {
+    if (event instanceof Recommended recommended) {
+      return recommended
+          .step()
+          .filter(id -> ownPlanSteps(recommended.review()).contains(id))
+          .isPresent();
+    }
+    if (event instanceof ActionAgreed agreed) {
+      return agreed.step().filter(id -> ownPlanSteps(agreed.review()).contains(id)).isPresent();
+    }
+    return event instanceof RecommendationAnswered answered
+        && now.plan()
+            .recommendation(answered.recommendation())
+            .filter(recommendation -> !ownPlanSteps(recommendation.review()).isEmpty())
+            .isPresent();
+  }
+
+  private List<String> ownPlanSteps(String reviewId) {
+    return now.review(reviewId).stream()
+        .flatMap(
+            review ->
+                review.steps().stream()
+                    .filter(status -> status.step().items().makesPlan())
+                    .filter(
+                        status ->
+                            status.state() == StepStatus.State.OPEN
+                                || status.state() == StepStatus.State.RETURNED)
+                    .filter(status -> ownsStep.test(review, status)))
+        .map(status -> status.step().id())
+        .toList();
   }
 
   /** The signer of a report need not be in the business unit. */

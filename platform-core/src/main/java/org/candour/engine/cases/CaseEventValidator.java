@@ -167,6 +167,7 @@ final class CaseEventValidator {
         context.assessment(),
         caseFile,
         context.proposal(),
+        context::owns,
         result);
   }
 }

@@ -16,6 +16,10 @@ import org.candour.engine.validation.ValidationResult;
 /** Checks the lists that a step depends on, when the step as a whole is recorded. */
 record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
 
+  /** Only the business unit can change the plan on the case's own tab. */
+  private static final String ON_THE_FORM =
+      "Add this under “Recommendations and actions” on the task’s form, or ask the business unit.";
+
   void validate(String review, Step step, String option) {
     StepItems items = step.items();
     if (items.isFor(ForEach.PROMISE)
@@ -37,6 +41,8 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
     if (items.makesPlan()) {
       PlanRequirements.of(
               step, option, proposals.draft(context.assessment().plan()).ofReview(review))
+          .stream()
+          .map(reason -> context.isBusinessUnit() ? reason : reason.withRemedy(ON_THE_FORM))
           .forEach(reason -> result.addNewRequirement(reason, PlanRequirements.GAP));
     }
     context.assessment().review(review).stream()

@@ -275,7 +275,7 @@ record StepTasks(
         && caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty();
   }
 
-  /** Only the business unit can add actions, so another owner has no plan to send until then. */
+  /** The business unit draws up a plan that another owner only has to send. */
   private boolean awaitsActions(Step step, TaskOwner owner) {
     return step instanceof Step.Obligation duty
         && duty.answers().isEmpty()

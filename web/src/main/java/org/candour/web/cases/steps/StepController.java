@@ -294,7 +294,7 @@ public class StepController extends AbstractTaskController {
     rest.fields().remove(FormFlow.DRAFT_FIELD);
     return flow.submit(
         data,
-        onCase(() -> plan.get().command().orElseThrow()),
+        options -> caseService.executeAll(user(), reference, plan.get().commands(), options),
         updated -> flow(updated, rest).show(rest));
   }
 
@@ -311,7 +311,8 @@ public class StepController extends AbstractTaskController {
                 user(),
                 reference,
                 Stream.concat(
-                        form.plan().flatMap(StepPlanFields::command).stream(), commands.stream())
+                        form.plan().stream().flatMap(plan -> plan.commands().stream()),
+                        commands.stream())
                     .toList(),
                 options),
         updated -> PageResponses.redirectTo(caseUrl(view), confirmation(view, updated)));

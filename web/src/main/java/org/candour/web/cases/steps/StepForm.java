@@ -146,7 +146,7 @@ final class StepForm {
 
   Optional<StepPlanFields> plan() {
     return offer.act() == Act.DO || offer.act() == Act.DECIDE
-        ? StepPlanFields.of(view, target.review(), stepStatus.step(), formData)
+        ? StepPlanFields.of(view, target.review(), stepStatus.step(), offer, formData)
         : Optional.empty();
   }
 
@@ -166,6 +166,7 @@ final class StepForm {
             choice(),
             fields(documents, errors),
             plan().map(plan -> plan.toView(agencies.get())).orElse(null),
+            plan().map(StepPlanFields::unanswered).orElse(List.of()),
             departsFromProcedure(),
             onlyBy());
     return new FormPage("cases/steps/step.vm", CaseHeader.subpage(view, offer.label()), page);

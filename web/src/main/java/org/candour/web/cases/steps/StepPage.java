@@ -11,6 +11,7 @@ import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.OptionView;
 import org.candour.web.common.form.Question;
 import org.candour.web.reviews.actions.AddActionsPage;
+import org.candour.web.reviews.actions.NoActionFields;
 import org.candour.web.reviews.documents.StepDocuments;
 import org.candour.web.reviews.reports.ReportSummary;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param notice the email panel, if the step is a notice
  * @param plan the fields for recommendations and actions; null if the form has none
+ * @param unanswered the recommendations that can be answered without an action
  * @param departs whether the action or one of its options needs a reason for not following the
  *     procedure
  * @param onlyBy who must do it, if the user can only report it; otherwise empty
@@ -36,6 +38,7 @@ public record StepPage(
     Choice choice,
     Fields fields,
     @Nullable AddActionsPage plan,
+    List<NoActionFields> unanswered,
     boolean departs,
     String onlyBy) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");

@@ -60,6 +60,23 @@ public record AddActionsPage(
     return actions.stream().filter(entry -> !entry.shown()).toList();
   }
 
+  /** Returns it without the question of when the actions start. */
+  AddActionsPage startingNow() {
+    return new AddActionsPage(
+        caseTitle,
+        action,
+        back,
+        reviews,
+        recommendations,
+        asksHow,
+        needsMeasure,
+        owners,
+        types,
+        actions,
+        newOwner,
+        List.of());
+  }
+
   static AddActionsPage of(
       CaseView view, List<AgencyRepresentatives> agencies, List<Entry> actions, FormData data) {
     return of(view, agencies, actions, data, List.of());

@@ -15,7 +15,7 @@ import org.candour.web.common.form.FormData;
  */
 public record StartChoice(List<Option> options, String selected) {
   static final String NAME = "start";
-  private static final String NOW = "now";
+  static final String NOW = "now";
   private static final String LATER = "agreed";
 
   /** Returns it, unless no review has a step ahead that agrees actions. */
