@@ -173,10 +173,12 @@ class BoardOverviewTest {
   void only_the_chair_or_the_business_unit_adds_the_chairs_text() {
     assertThat(text(done(overviews.paperWith(MK, "Finish these."))))
         .containsSubsequence(
-            "The last 12 months",
+            "The position",
             "From the chair",
-            "Finish these.",
             "Grace Adeyemi",
+            "“Finish these.”",
+            "The board is asked to",
+            "The last 12 months",
             "How we count");
     assertThat(overviews.takesChairText(user("mk-together", "helen-marsh"))).contains(true);
     assertThat(overviews.paperWith(MK, "x".repeat(5_001))).asString().contains("Shorten");
@@ -186,14 +188,14 @@ class BoardOverviewTest {
   @Test
   void a_members_board_paper_names_the_decisions_that_they_cannot_open() {
     assertThat(text(paper(user("mk-together", "owen-pritchard"), false)))
-        .contains("For the board to decide", "Assurance risk (RISK-2026-0001)");
+        .contains("The board is asked to", "Assurance risk (RISK-2026-0001)");
   }
 
   @Test
   void a_highlight_report_names_what_its_group_has_put_to_the_board() {
     assertThat(highlight("assurance-highlight-report"))
         .containsSubsequence(
-            "the board to decide", "Consider the escalated risk", "RISK-2026-0001");
+            "the board is asked to", "Consider the escalated risk", "RISK-2026-0001");
     assertThat(highlight("delivery-highlight-report")).doesNotContain("RISK-2026-0001");
   }
 

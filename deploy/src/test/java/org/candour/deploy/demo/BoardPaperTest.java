@@ -37,12 +37,32 @@ class BoardPaperTest {
                   .paperWith(unit, "I have asked each owner what they need."));
       assertThat(paper.toString())
           .containsSubsequence(
-              "are overdue.",
-              "Reviews",
+              "are overdue",
+              "From the chair",
+              "The board is asked to",
+              "Waiting 9 months",
+              "1. Consider the escalated risk:",
+              "MK-2026-0002, bold=true, note=Was due 17 Jun 2026, urgent=true",
+              "has no recorded decision after 10 months.",
+              "It is waiting for a return from Central and North West London",
+              "It is waiting for returns from 3 agencies.",
               "MK-2026-0004",
+              "was decided, but its report is not recorded as sent",
+              "to the national Panel.",
+              "has an overdue task.",
+              "has waited 10 months",
+              "for the Review Group to sign off the action plan.",
+              "has 3 overdue actions.",
               "The last 12 months",
               "Overdue, not yet",
-              "2 April 2026 to 1 April 2027");
+              "2 April 2026 to 1 April 2027",
+              "Appendix")
+          .containsOnlyOnce("RISK-2026-0001")
+          .doesNotContain("Also:", "No due date");
+      assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
+          .asString()
+          .contains("No recorded decision after 10 months.")
+          .doesNotContain("Also:", "No due date", "RISK-2026-0001");
       assertThat(fixture.periodReport(unit, "child-death-highlight-report", "2027-01").toString())
           .as("for a group with no members")
           .contains("Child Death Group")

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
@@ -24,6 +23,7 @@ import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Register;
 import org.candour.domain.time.DueDates;
@@ -291,32 +291,34 @@ final class LatenessChecks {
             .passages();
     same(
         "The opening of the paper for " + reader.person(),
-        paper.subList(0, 1),
-        List.of(new Passage.Verdict(list.counts().headline() + ".", list.counts().remainder())));
-    Set<List<Object>> printed =
+        PlainPassages.texts(paper.get(0)).filter(text -> !text.equals("The position")).toList(),
+        Stream.of(list.counts().headline() + ".", list.counts().remainder())
+            .filter(text -> !text.isEmpty())
+            .toList());
+
+    List<Passage.Labelled.Row> urgent =
         paper.stream()
-            .filter(Passage.StatusTable.class::isInstance)
-            .flatMap(table -> ((Passage.StatusTable) table).groups().stream())
-            .flatMap(
-                group ->
-                    group.rows().stream()
-                        .filter(Passage.StatusTable.Row::urgent)
-                        .flatMap(
-                            row ->
-                                Stream.of(
-                                        (group.heading().text() + "; " + row.detail())
-                                            .split("; ", -1))
-                                    .map(owner -> List.<Object>of(owner, row.date()))))
-            .collect(Collectors.toSet());
+            .filter(Passage.Labelled.class::isInstance)
+            .flatMap(part -> ((Passage.Labelled) part).rows().stream())
+            .filter(Passage.Labelled.Row::urgent)
+            .toList();
     same(
-        "The oldest overdue tasks in the paper for " + reader.person(),
+        "The overdue work that is missing from the paper for " + reader.person(),
         List.of(),
         list.items().stream()
             .filter(LatenessChecks::isOverdue)
-            .map(item -> item.tasks().get(0))
-            .map(task -> List.<Object>of(task.owner(), IN_PAPER.format(task.first().orElseThrow())))
-            .filter(task -> !printed.contains(task))
+            .filter(item -> urgent.stream().noneMatch(row -> isAbout(row, item)))
             .toList());
+  }
+
+  /** Actions share their owner's row. A decision's row has no reference in its margin. */
+  private static boolean isAbout(Passage.Labelled.Row row, LateItem item) {
+    Passage.RunIn sentence = (Passage.RunIn) row.passages().get(0);
+    if (item.kind() == LateItem.Kind.ACTION) {
+      return sentence.before().strip().equals(item.lead().owner());
+    }
+    return sentence.bold().contains(item.lead().name())
+        || row.note().equals("Was due " + IN_PAPER.format(item.lead().first().orElseThrow()));
   }
 
   private static boolean isOverdue(LateItem item) {

@@ -27,7 +27,8 @@ record PaperChecks(World world, Reading reading) {
         reviews(table);
       } else if (!(passage instanceof Passage.StatusTable
           || passage instanceof Passage.Verdict
-          || passage instanceof Passage.Numbered
+          || passage instanceof Passage.Panel
+          || passage instanceof Passage.Labelled
           || passage instanceof Passage.Chapter)) {
         PlainPassages.texts(passage).forEach(reading::expectSentences);
       }

@@ -89,10 +89,10 @@ record FirstPage(
             block(
                 "Reviews that are late or waiting",
                 late.ofKind(LateItem.Kind.REVIEW).stream().map(item -> line(item, tasks))),
+            block("Actions that are late, postponed or dropped", actions()),
             block(
                 "Other work that is late or waiting",
-                other.stream().map(item -> line(item, tasks))),
-            block("Actions that are late, postponed or dropped", actions()))
+                other.stream().map(item -> line(item, tasks))))
         .filter(block -> !block.lines().isEmpty())
         .toList();
   }

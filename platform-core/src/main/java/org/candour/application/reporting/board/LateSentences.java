@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateTask;
-import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 
@@ -27,7 +26,10 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
     Optional<Step.Obligation> unsent = progress.flatMap(words -> words.unsent(item));
     if (unsent.isPresent()) {
       String recipients =
-          Sentence.and(unsent.get().recipients().stream().map(Owner::displayText).toList());
+          Sentence.and(
+              unsent.get().recipients().stream()
+                  .map(to -> to.isNationalPanel() ? "the national Panel" : to.displayText())
+                  .toList());
       return line(
           "was decided, but its report is not recorded as sent", "to " + recipients + ".", delay());
     }

@@ -13,6 +13,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
@@ -65,7 +66,7 @@ record ReviewProgressWords(
         .min(
             Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
                 .thenComparing(task -> !isListed(task, item))
-                .thenComparing(task -> task.timing().since())
+                .thenComparing(ReviewProgressWords::readySince)
                 .thenComparing(task -> task.rank().position()));
   }
 
@@ -92,7 +93,12 @@ record ReviewProgressWords(
   }
 
   String timeWaited(Task task) {
-    return SummaryLine.time(task.timing().since(), day);
+    return SummaryLine.time(readySince(task), day);
+  }
+
+  private static LocalDate readySince(Task task) {
+    LocalDate arose = task.timing().since();
+    return task.timing().from().map(LondonTime::dayOf).filter(arose::isBefore).orElse(arose);
   }
 
   /** Such as "for the Review Group to commission a reviewer." Empty if it is not an instruction. */

@@ -75,7 +75,7 @@ class PaperLayoutTest {
   }
 
   @Test
-  void dates_the_two_oldest_tasks_and_the_reviews_own_limit_and_names_the_rest() {
+  void dates_the_two_oldest_tasks_and_the_reviews_own_limit() {
     LateItem review =
         item(
             LateItem.Kind.REVIEW,
@@ -88,10 +88,7 @@ class PaperLayoutTest {
 
     assertThat(rows(layout(List.of(review))))
         .containsExactly(
-            "Notify Police 23 Mar 2027",
-            "Ask Police 24 Mar 2027",
-            "Send Police 26 Mar 2027",
-            "Also: Book; Tell");
+            "Notify Police 23 Mar 2027", "Ask Police 24 Mar 2027", "Send Police 26 Mar 2027");
   }
 
   @Test
@@ -150,6 +147,56 @@ class PaperLayoutTest {
 
     assertThat(new PaperLayout(List.of(frozen)).passages("", List.of()).toString())
         .contains(cells.subList(0, 6));
+  }
+
+  @Test
+  void prints_a_paper_that_was_sent_without_a_first_page_as_it_was() {
+    PaperLayout sent = layout(List.of(item(LateItem.Kind.REVIEW, "AL-1", task("Decide", 9, true))));
+    List<Passage> words = List.of(new Passage.Words("We are behind."));
+
+    assertThat(
+            sent.passages(
+                "", List.of(new PaperLayout.Written("From the chair", "", words, List.of()))))
+        .containsExactly(
+            new Passage.Verdict("1 review is overdue.", ""),
+            new Passage.Chapter("Late or waiting", true),
+            sent.late().get(0),
+            new Passage.Heading("From the chair"),
+            new Passage.Panel("", "", words));
+  }
+
+  @Test
+  void gives_times_in_whole_months_weeks_or_days() {
+    assertThat(
+            Stream.of(1, 13, 14, 58, 59, 151)
+                .map(days -> SummaryLine.time(DAY.minusDays(days), DAY)))
+        .containsExactly("1 day", "13 days", "2 weeks", "8 weeks", "2 months", "5 months");
+  }
+
+  @Test
+  void words_an_organisations_actions_in_one_line() {
+    LateTask overdue = action(Standing.OVERDUE);
+    LateTask postponed = action(Standing.POSTPONED);
+    LateTask dropped = action(Standing.DROPPED);
+
+    assertThat(
+            Stream.of(
+                    List.of(overdue, action(Standing.AWAITING_SIGN_OFF), dropped),
+                    List.of(postponed),
+                    List.of(dropped, dropped))
+                .map(actions -> new OwnerActions("Police", actions).line())
+                .map(line -> line.when() + ": " + line.position() + " " + line.detail()))
+        .containsExactly(
+            "Oldest due 1 Mar 2027: has 2 overdue actions. Of these, 1 is reported as done and awaits sign-off. 1 more was closed without being completed.",
+            "First due 1 Mar 2027: has 1 action postponed, to 1 May 2027.",
+            "First due 1 Mar 2027: has 2 actions closed without being completed.");
+  }
+
+  private static LateTask action(Standing standing) {
+    LocalDate first = DAY.minusMonths(1);
+    DueDates dates = new DueDates(first, first, DAY.plusMonths(1));
+    return new LateTask(
+        "", "Police", Optional.of(first), Optional.of(dates), false, standing, "", false);
   }
 
   @Test
