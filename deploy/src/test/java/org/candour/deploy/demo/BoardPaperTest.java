@@ -65,7 +65,7 @@ class BoardPaperTest {
           .doesNotContain("Also:", "No due date", "RISK-2026-0001");
       assertThat(fixture.periodReport(unit, "child-death-highlight-report", "2027-01").toString())
           .as("for a group with no members")
-          .contains("Child Death Group")
+          .containsPattern("In the work of the Child Death Group, (nothing|\\d)")
           .doesNotContain("MK-2026-0004", "text=Child Death Group highlight report");
     }
   }

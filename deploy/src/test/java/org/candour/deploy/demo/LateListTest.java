@@ -84,11 +84,21 @@ class LateListTest {
     assertThat(paper(Optional.of("child-death")).items())
         .isNotEmpty()
         .noneMatch(item -> item.kind() == Kind.REVIEW);
-    assertThat(paper(Optional.of("review-group")).items())
-        .filteredOn(item -> item.kind() != Kind.BUSINESS)
-        .flatMap(LateItem::tasks)
+    assertThat(paper(Optional.of("review-group")).ofKind(Kind.REVIEW))
         .isNotEmpty()
-        .allMatch(task -> task.owner().contains("Review Group"));
+        .isSubsetOf(list.items())
+        .allMatch(
+            item -> item.tasks().stream().anyMatch(task -> task.owner().contains("Review Group")))
+        .anyMatch(
+            item -> item.tasks().stream().anyMatch(task -> !task.owner().contains("Review Group")));
+    assertThat(paper(Optional.of("assurance")).ofKind(Kind.ACTION))
+        .as("every review's actions, but not those of the board's own meetings")
+        .isNotEmpty()
+        .isEqualTo(
+            list.ofKind(Kind.ACTION).stream()
+                .filter(item -> item.reference().startsWith("MK-"))
+                .toList());
+    assertThat(paper(Optional.of("child-death")).ofKind(Kind.ACTION)).isEmpty();
     assertThat(list(MEMBER).items())
         .map(LateItem::tasks)
         .isEqualTo(

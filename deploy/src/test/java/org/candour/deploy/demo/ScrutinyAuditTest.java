@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
@@ -367,6 +369,8 @@ class ScrutinyAuditTest {
               Map.of(
                   ScrutinyRules.VERDICT_ID,
                   new Value.Choice(List.of("agree", "partly", "disagree").get(position - 1)),
+                  ScrutinyRules.REASONS_ID,
+                  new Value.Text("Invented."),
                   "theme-seen-before",
                   new Value.YesNo(agrees),
                   "learning-acted-on",
@@ -379,7 +383,19 @@ class ScrutinyAuditTest {
             .filter(review -> review.type().concept().equals("rapid review"))
             .toList();
     long decided = referred.stream().filter(review -> decision(review).isPresent()).count();
-    long onTime = referred.stream().filter(ScrutinyAuditTest::sentItsOutcomeInTime).count();
+    List<String> shares =
+        referred.stream()
+            .collect(
+                Collectors.groupingBy(
+                    review -> review.type().name(), TreeMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(
+                ofType ->
+                    ofType.stream().filter(ScrutinyAuditTest::sentItsOutcomeInTime).count()
+                        + " of "
+                        + ofType.size())
+            .toList();
 
     List<SectionedDocument.Section> report = audits.report(IMRAN, audit).orElseThrow().outline();
 
@@ -394,8 +410,10 @@ class ScrutinyAuditTest {
                 "The audit covered 3 of %d cases in the sample.".formatted(decided),
                 "Without seeing the outcome, the auditor reached the same decision in 1 of 3 cases.",
                 "Among all those referred in the period, whether sampled or not,",
-                "%d of %d rapid reviews were completed within 15 working days."
-                    .formatted(onTime, referred.size()),
+                shares.get(0)
+                    + " “Rapid Review (adult)” referrals were considered within 15 working days.",
+                shares.get(1)
+                    + " “Rapid Review (child)” referrals reached the national Panel within 15 working days of referral.",
                 "The report makes 1 recommendation."));
     assertThat(((Passage.Table) report.get(2).passages().get(0)).rows())
         .containsExactly(
@@ -405,9 +423,9 @@ class ScrutinyAuditTest {
             List.of("Has an earlier review found the same theme?", "No: 2. Yes: 1"),
             List.of("Has the learning from this case been acted on?", "Yes: 3"));
     assertThat(casework.comparisons().timeliness(GRACE)).isEmpty();
-    assertThat(casework.comparisons().timeliness(IMRAN).orElseThrow().figure())
+    assertThat(casework.comparisons().timeliness(IMRAN).stream().map(share -> share.figure()))
         .as("on Home")
-        .isEqualTo(onTime + " of " + referred.size());
+        .containsExactlyInAnyOrderElementsOf(shares);
   }
 
   private ReviewStatus firstReview(String reference) {

@@ -20,8 +20,10 @@ import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.application.work.home.HomeView;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.body.Agency;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.progress.FirstLimit;
 
 /** Reads Home, the overview and its downloads. */
@@ -59,9 +61,11 @@ record BoardChecks(World world, Reading reading) {
     PaperLayout paper = board().today(reading.reader()).orElseThrow().paper();
     Reading page = reading.in("Overview");
     new PaperChecks(world, page).check(paper.passages("", List.of()));
+    page.expectEqual(
+        "The types that are timed",
+        paper.ofKind(PaperBlock.Kind.TIMELINESS).count(),
+        page.types(Measure.ON_TIME, Measure.LATE).size());
     Map.of(
-            PaperBlock.Kind.TIMELINESS,
-            List.of(Measure.ON_TIME, Measure.LATE),
             PaperBlock.Kind.REVIEWS,
             List.of(Measure.REVIEWS_PUBLISHED, Measure.REVIEWS_UNDER_WAY),
             PaperBlock.Kind.COMPLETED,
@@ -99,13 +103,8 @@ record BoardChecks(World world, Reading reading) {
         BoardPaperTables.paperIn(tables).map(PaperLayout::figures).orElse(List.of())) {
       Predicate<TalliedReview> own =
           review ->
-              review.type.steps().stream()
-                  .filter(
-                      step ->
-                          figure.kind() == PaperBlock.Kind.TIMELINESS
-                              ? FirstLimit.stepsOf(review.type).contains(step)
-                              : step.signsOffDocument())
-                  .flatMap(step -> Boards.bodyOf(step.owner()))
+              covering(figure.kind(), review.type)
+                  .flatMap(Boards::bodyOf)
                   .anyMatch(group::contains);
       new PaperChecks(
               world,
@@ -114,6 +113,19 @@ record BoardChecks(World world, Reading reading) {
                   .of(group.isEmpty() ? Tally.Scope.ALL : Tally.Scope.of(report.id(), own)))
           .check(new PaperLayout(List.of(figure)).passages("", List.of()));
     }
+  }
+
+  /** Returns those whose highlight reports count a type of review in a figure. */
+  private static Stream<Owner> covering(PaperBlock.Kind figure, ReviewType type) {
+    if (figure == PaperBlock.Kind.TIMELINESS) {
+      return FirstLimit.stepsOf(type).stream().map(Step::owner);
+    }
+    if (figure == PaperBlock.Kind.COMPLETED) {
+      return type.steps().stream()
+          .filter(step -> step.items().reportsOnActions())
+          .flatMap(step -> ((Step.Obligation) step).recipients().stream());
+    }
+    return type.steps().stream().filter(Step::signsOffDocument).map(Step::owner);
   }
 
   void overview() {

@@ -77,9 +77,13 @@ record ComparisonChecks(World world, Reading reading) {
     }
   }
 
-  private static void bar(StackedBars bars, StackedBars.Bar bar, Reading reading) {
+  private static void bar(StackedBars bars, StackedBars.Bar bar, Reading all) {
+    boolean byType = bars.axis().equals("Share of time limits");
+    Reading reading = byType ? all.ofType(bar.detail()) : all;
     long total = Math.round(bar.parts().stream().mapToDouble(StackedBars.Part::value).sum());
-    reading.expectEqual(bar.detail(), bar.detail().replaceAll("\\D", ""), total);
+    if (!byType) {
+      reading.expectEqual(bar.detail(), bar.detail().replaceAll("\\D", ""), total);
+    }
     for (StackedBars.Part part : bar.parts()) {
       String label = bars.legend().get(part.series()).label();
       String count = String.valueOf(Math.round(part.value()));
@@ -93,10 +97,25 @@ record ComparisonChecks(World world, Reading reading) {
 
   /** Each row begins with the name of the partnership. */
   private static void table(List<String> headings, List<List<String>> rows, Reading reading) {
+    boolean byType = headings.contains("Type of review");
     for (List<String> row : rows) {
-      for (int column = 1; column < row.size(); column++) {
-        cell(headings.get(column), row.get(column), reading);
+      Reading own = byType ? reading.ofType(row.get(1)) : reading;
+      for (int column = byType ? 2 : 1; column < row.size(); column++) {
+        String shown = row.get(column);
+        if (byType && shown.equals("Not measured")) {
+          own.expect(0, Measure.ON_TIME, Measure.LATE);
+        } else {
+          cell(headings.get(column), shown, own);
+        }
       }
+    }
+    if (byType) {
+      reading.require(
+          rows.stream()
+              .map(row -> row.get(1))
+              .toList()
+              .containsAll(reading.types(Measure.ON_TIME, Measure.LATE)),
+          "a type that was timed has no row in " + rows);
     }
   }
 
@@ -125,7 +144,13 @@ record ComparisonChecks(World world, Reading reading) {
                   .filter(review -> review.missedBy(reading.end()).isPresent())
                   .count());
       case "Own limit" ->
-          reading.expectLimit(shown, Measure.REFERRALS, Measure.ON_TIME, Measure.LATE);
+          reading.expectLimit(
+              shown,
+              Measure.REFERRALS,
+              Measure.DECISIONS,
+              Measure.OPEN,
+              Measure.ON_TIME,
+              Measure.LATE);
       default ->
           Stream.of(Measure.values())
               .filter(measure -> measure.label().equals(heading))
@@ -173,9 +198,13 @@ record ComparisonChecks(World world, Reading reading) {
                   .passages()
                   .forEach(passage -> passage(passage, reading.in("Comparison paper")));
               Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures")
-                  .forEach(
-                      row -> cell(row.get(2), row.get(3), reading.in("Comparison spreadsheet")));
+                  .forEach(row -> spreadsheetRow(row, reading.in("Comparison spreadsheet")));
             });
+  }
+
+  private static void spreadsheetRow(List<String> row, Reading reading) {
+    boolean byType = List.of(Measure.ON_TIME.label(), Measure.LATE.label()).contains(row.get(2));
+    cell(row.get(2), row.get(3), byType ? reading.ofType(row.get(1)) : reading);
   }
 
   private Optional<Comparison> compare(String type) {

@@ -17,12 +17,16 @@ record PaperChecks(World world, Reading reading) {
 
   /** The list of late work and its verdict are left to {@link LatenessChecks}. */
   void check(List<Passage> paper) {
+    String heading = "";
     for (Passage passage : paper) {
+      if (passage instanceof Passage.Heading above) {
+        heading = above.text();
+      }
       if (passage instanceof Passage.Bars bars) {
         reading.expectSame(
             bars.name(),
             bars.bars().stream().map(bar -> bar.label() + " " + bar.text()),
-            bars(bars.name()));
+            bars(bars.name(), heading));
       } else if (passage instanceof Passage.Table table) {
         reviews(table);
       } else if (!(passage instanceof Passage.StatusTable
@@ -35,10 +39,10 @@ record PaperChecks(World world, Reading reading) {
     }
   }
 
-  private Stream<String> bars(String name) {
+  private Stream<String> bars(String name, String heading) {
     return switch (name) {
       case "Timeliness" ->
-          Reading.frequencies(reading.timeliness()).entrySet().stream()
+          Reading.frequencies(reading.ofTypeIn(heading).timeliness()).entrySet().stream()
               .map(each -> each.getKey() + " " + each.getValue());
       case "Actions completed" ->
           reading.actions().map(this::owner).distinct().flatMap(this::completedBy);

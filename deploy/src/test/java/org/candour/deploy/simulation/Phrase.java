@@ -33,7 +33,6 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
           of("# of \\d+" + MET, Measure.ON_TIME),
           of("of #" + MET, Measure.ON_TIME, Measure.LATE),
           of("and dropped #", Measure.ACTIONS_NOT_COMPLETED),
-          of("# referrals? past the time limit", Measure.LATE),
           of("and # (is|are) under way", Measure.REVIEWS_UNDER_WAY),
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
           of("We published #", Measure.REVIEWS_PUBLISHED),
@@ -151,7 +150,8 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
     List<Integer> starts = new ArrayList<>();
     for (MatchResult found : pattern.matcher(text).results().toList()) {
       String number = found.group(1).replaceFirst("[Nn]o", "0").replace("the only", "1");
-      reading.expectEqual("“" + found.group() + "”", number, tallied.applyAsLong(reading));
+      Reading own = pattern.pattern().endsWith(MET) ? reading.ofTypeIn(found.group()) : reading;
+      own.expectEqual("“" + found.group() + "”", number, tallied.applyAsLong(own));
       starts.add(found.start(1));
     }
     return starts;

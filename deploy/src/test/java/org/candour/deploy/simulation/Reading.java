@@ -14,6 +14,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.candour.document.write.chart.Chart;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayKind;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.Delay;
 
@@ -55,6 +57,38 @@ record Reading(
 
   Reading of(Tally.Scope other) {
     return new Reading(tally, findings, place, reader, period, other);
+  }
+
+  Reading ofType(String name) {
+    return narrowed(name, type -> type.name().equals(name));
+  }
+
+  /** Narrows it to the one type of review that a share such as "3 of 4 rapid reviews" names. */
+  Reading ofTypeIn(String share) {
+    boolean rapid = Pattern.compile("\\d rapid reviews? (?!referral)").matcher(share).find();
+    return narrowed(
+        share,
+        type ->
+            rapid
+                ? ReportTableChecks.isRapid(type)
+                : Pattern.compile("\\d “?" + Pattern.quote(type.name()) + "”? referral")
+                    .matcher(share)
+                    .find());
+  }
+
+  private Reading narrowed(String name, Predicate<ReviewType> wanted) {
+    return of(
+        new Tally.Scope(
+            scope.name() + ", " + name,
+            scope
+                .reviews()
+                .and(review -> review.filter(each -> wanted.test(each.type)).isPresent()),
+            scope.actions()));
+  }
+
+  /** Returns the names of the types of review that these measures count. */
+  List<String> types(Measure... measures) {
+    return reviews(measures).map(review -> review.type.name()).distinct().toList();
   }
 
   List<String> counted(Measure... measures) {

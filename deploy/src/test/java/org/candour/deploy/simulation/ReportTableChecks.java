@@ -200,12 +200,20 @@ record ReportTableChecks(
         .replaceFirst("(which|each) led to", reading.counted(Measure.DECISIONS).size() + " led to");
   }
 
-  private static boolean isRapid(ReviewType type) {
+  static boolean isRapid(ReviewType type) {
     return type.concept().equals("rapid review") && type.name().matches("(?i).*rapid review.*");
   }
 
   private String timeliness(String headline) {
-    counts(reading.timeliness());
+    List<String> measured = reading.types(Measure.ON_TIME, Measure.LATE);
+    counts(
+        measured.stream()
+            .flatMap(
+                type ->
+                    reading
+                        .ofType(type)
+                        .timeliness()
+                        .map(result -> measured.size() == 1 ? result : type + ": " + result)));
     Map<String, Long> onTime = types(Measure.ON_TIME);
     return byType(
         headline,

@@ -68,8 +68,10 @@ record WorksheetTotals(
         .ifPresentOrElse(
             figure -> lines.add(new Section.Line("Figure audited", figure.label())),
             () ->
-                timeliness()
-                    .ifPresent(share -> lines.add(new Section.Line(TIMELINESS, share.sentence()))));
+                timeliness().stream()
+                    .map(PolicyWords.Share::sentence)
+                    .reduce((first, next) -> first + ". " + next)
+                    .ifPresent(text -> lines.add(new Section.Line(TIMELINESS, text))));
     if (sample.drawn().isEmpty()) {
       lines.add(new Section.Line(SAMPLE, "There were no decided reviews to audit."));
       return lines;
@@ -136,7 +138,7 @@ record WorksheetTotals(
   /**
    * Applies the board's measure to every referral, because a review that is stuck is never sampled.
    */
-  private Optional<PolicyWords.Share> timeliness() {
+  private List<PolicyWords.Share> timeliness() {
     ScrutinyAuditEvent.ScrutinySampleTaken sample = work.sample();
     return ComparisonService.timeliness(
         audit.request(),

@@ -83,7 +83,8 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                                     row ->
                                         owns(body, row, type -> FirstLimit.stepsOf(type).stream()))
                                 .timeliness(),
-                            all.only(
+                            all
+                                .only(
                                     row ->
                                         owns(
                                             body,
@@ -91,9 +92,13 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                                             type ->
                                                 type.steps().stream()
                                                     .filter(Step::signsOffDocument)))
-                                .reviews(),
-                            all.only(row -> ActionOwnership.isLogOf(body, row, request)).actions())
-                        .flatMap(Optional::stream)
+                                .reviews()
+                                .stream(),
+                            all
+                                .only(row -> ActionOwnership.isOverseenBy(body, row, request))
+                                .actions()
+                                .stream())
+                        .flatMap(blocks -> blocks)
                         .toList())
             .orElseGet(all::blocks);
     ReportAudience audience =
@@ -196,6 +201,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
 
     List<PaperBlock> blocks =
         new ArrayList<>(new LateBlocks(late, this::sources, this::mainPoint).listing(listed));
+    group.ifPresent(body -> blocks.set(0, withScope(blocks.get(0), body)));
     if (copy.incomplete()) {
       blocks.set(0, withWarning(blocks.get(0), copy.readers()));
     }
@@ -219,7 +225,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                         body ->
                             "This report covers only the work that "
                                 + groupName(body)
-                                + " or its chair owes, the business that it opens, and the actions from its own meetings. ")
+                                + " or its chair owes, all the late work of any review that it lists, the business that it opens, and the actions that come from its meetings or are reported to it. ")
                     .orElse("")
                 + "The list of late work covers any year, and any action that was dropped"
                 + late.droppedSince()
@@ -230,6 +236,14 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                 + ". Late work stays overdue if its date is moved, and a delay does not stop the clock. A line for several actions gives the oldest date."
                 + (shown(figures).isEmpty() ? "" : " " + counting(period))));
     return blocks;
+  }
+
+  /** Without its scope, a group's verdict would be read as the whole partnership's. */
+  private PaperBlock withScope(PaperBlock verdict, String body) {
+    return PaperBlock.text(
+        verdict.kind(),
+        "In the work of " + groupName(body) + ", " + Sentence.uncapitalise(verdict.heading()),
+        verdict.note());
   }
 
   /** The warning is the same whether or not the missing case is late, so it gives nothing away. */

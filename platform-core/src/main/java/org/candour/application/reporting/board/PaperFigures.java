@@ -46,21 +46,24 @@ record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> the
   }
 
   List<PaperBlock> blocks() {
-    return Stream.of(timeliness(), reviews(), actions()).flatMap(Optional::stream).toList();
+    return Stream.of(timeliness(), reviews().stream(), actions().stream())
+        .flatMap(blocks -> blocks)
+        .toList();
   }
 
-  Optional<PaperBlock> timeliness() {
+  /** Returns a block for each type of review. */
+  Stream<PaperBlock> timeliness() {
     return new PolicyWords(figures)
-        .timeliness()
-        .map(
-            share ->
-                new PaperBlock(
-                    PaperBlock.Kind.TIMELINESS,
-                    share.sentence(),
-                    figures.timeliness().entrySet().stream()
-                        .map(group -> bar(group.getKey(), group.getValue()))
-                        .toList(),
-                    ""));
+        .timeliness().stream()
+            .map(
+                share ->
+                    new PaperBlock(
+                        PaperBlock.Kind.TIMELINESS,
+                        share.sentence(),
+                        figures.ofTypeNamed(share.type()).timeliness().entrySet().stream()
+                            .map(group -> bar(group.getKey(), group.getValue()))
+                            .toList(),
+                        ""));
   }
 
   private static PaperBlock.Line bar(String label, List<CountedRow> rows) {

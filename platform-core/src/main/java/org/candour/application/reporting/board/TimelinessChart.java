@@ -10,7 +10,6 @@ import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.chart.Chart;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.progress.FirstLimit;
 
@@ -40,11 +39,10 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
     String leftOut = caveat.isEmpty() ? "" : " " + caveat;
     return new Chart(
         topic,
-        figures.count(Measure.ON_TIME)
-            + " of "
-            + Plural.count(measured.size(), "referral")
-            + Plural.choose(measured.size(), " was", " were")
-            + " considered on time",
+        String.join(
+            ". ",
+            new PolicyWords(figures)
+                .timeliness().stream().map(PolicyWords.Share::sentence).toList()),
         Optional.empty(),
         List.of("Review", "Time taken", "Its limit", "Result"),
         measured.stream().map(this::cells).toList(),

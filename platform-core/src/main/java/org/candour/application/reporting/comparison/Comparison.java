@@ -177,9 +177,8 @@ public record Comparison(
     return new Passage.KeyFigures(
         List.of(
             keyFigure(Measure.REFERRALS, "referral", "received"),
-                keyFigure(Measure.DECISIONS, "decision", "made"),
-            keyFigure(Measure.LATE, "referral", "past the time limit"),
-                keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue" + atEnd())));
+            keyFigure(Measure.DECISIONS, "decision", "made"),
+            keyFigure(Measure.ACTIONS_OVERDUE, "action", "overdue" + atEnd())));
   }
 
   private Passage.KeyFigures.Figure keyFigure(Measure measure, String noun, String state) {

@@ -68,6 +68,17 @@ record ComparisonCharts(Comparison comparison) {
         .filter(each -> score.applyAsDouble(each) > 0);
   }
 
+  /** Such as "13 decisions made in Kent". A headline never adds partnerships together. */
+  private String most(Measure measure, String noun, String state) {
+    return highest(each -> each.count(measure))
+        .map(
+            each ->
+                Plural.count(each.count(measure), noun)
+                    + state
+                    + (all().size() > 1 ? " in " + each.shortName() : ""))
+        .orElse("No " + noun + "s" + state);
+  }
+
   private Chart chart(
       String name, String headline, Optional<Plot> plot, List<Column> columns, String note) {
     return new Chart(
@@ -115,7 +126,9 @@ record ComparisonCharts(Comparison comparison) {
     List<PartnershipFigures> shown = all().stream().filter(each -> !each.blind()).toList();
     return chart(
         name,
-        Plural.count(comparison.total(Measure.DECISIONS), "decision") + " made",
+        OutcomeContrast.greatest(shown)
+            .map(OutcomeContrast::sentence)
+            .orElseGet(() -> most(Measure.DECISIONS, "decision", " made")),
         categories.isEmpty()
             ? Optional.empty()
             : Optional.of(
@@ -142,50 +155,8 @@ record ComparisonCharts(Comparison comparison) {
     return new StackedBars.Bar(figures.shortName(), Plural.count(decided, "decision"), parts);
   }
 
-  /** Types of review have different limits, so a limit is given only for one type. */
   Chart decisions() {
-    String name = "Time to decide";
-    Optional<String> overdue =
-        highest(each -> each.words().overdue().size())
-            .flatMap(
-                each ->
-                    each.words().overdueSentence().map(text -> text + " in " + each.shortName()));
-    if (hasNo(Measure.ON_TIME, Measure.LATE) && overdue.isEmpty()) {
-      return Chart.empty(topic(name), "No time limit was met or missed", "");
-    }
-    List<Column> columns =
-        new ArrayList<>(
-            List.of(
-                Column.of(Measure.ON_TIME),
-                Column.of(Measure.LATE),
-                new Column(
-                    "Still overdue at the end",
-                    each -> Integer.toString(each.words().overdue().size())),
-                new Column(
-                    "Median calendar days to a decision", each -> each.toDecision().text())));
-    if (isOfOneType()) {
-      columns.add(
-          new Column(
-              "Own limit",
-              each ->
-                  each.limit().map(limit -> limit.length() + " " + limit.unit()).orElse("None")));
-    }
-    Optional<String> late =
-        highest(each -> (double) each.count(Measure.LATE) / Math.max(1, measured(each)))
-            .flatMap(
-                each ->
-                    each.timeliness()
-                        .map(share -> "In " + each.shortName() + ", " + share.sentence()));
-    return chart(
-        name,
-        Stream.concat(overdue.stream(), late.stream())
-            .reduce((first, next) -> first + ". " + next)
-            .orElse("No referral missed its limit"),
-        Optional.of(
-            shares(
-                List.of(Measure.ON_TIME, Measure.LATE), List.of(Tone.SKY, Tone.RED), "referral")),
-        columns,
-        "");
+    return new DecisionTimesChart(topic("Time to decide"), all()).chart();
   }
 
   String timelinessCaveats() {
@@ -197,10 +168,6 @@ record ComparisonCharts(Comparison comparison) {
       }
     }
     return String.join(" ", sentences);
-  }
-
-  private static int measured(PartnershipFigures figures) {
-    return figures.count(Measure.ON_TIME) + figures.count(Measure.LATE);
   }
 
   private Plot shares(List<Measure> measures, List<Tone> tones, String noun) {
@@ -258,8 +225,7 @@ record ComparisonCharts(Comparison comparison) {
             .orElse(
                 blind
                     ? hidden
-                    : Plural.count(comparison.total(Measure.REVIEWS_UNDER_WAY), "full review")
-                        + " under way"
+                    : most(Measure.REVIEWS_UNDER_WAY, "full review", " under way")
                         + comparison.atEnd()),
         Optional.of(new BarGrid(List.of("Under way", "Concluded", "Published"), lines)),
         Stream.concat(

@@ -59,17 +59,17 @@ public record ComparisonService(QueryRunner queries) {
    * Returns the board's measure for the last 12 months, to a person who scrutinises the
    * partnership.
    */
-  public Optional<PolicyWords.Share> timeliness(TenantUser user) {
+  public List<PolicyWords.Share> timeliness(TenantUser user) {
     ReportPeriod year = ReportPeriod.yearTo(LondonTime.dayOf(queries.now()));
     return read(callers(List.of(user), Caller::scrutinises), year.first(), year)
-        .findFirst()
-        .flatMap(PartnershipFigures::timeliness);
+        .flatMap(figures -> figures.timeliness().stream())
+        .toList();
   }
 
   /**
    * Returns the board's measure for the referrals of a type that were received between two dates.
    */
-  public static Optional<PolicyWords.Share> timeliness(
+  public static List<PolicyWords.Share> timeliness(
       RequestContext request, InclusiveDateRange received, String concept) {
     return read(request, received.from(), ALL_TIME)
         .ofType(concept)

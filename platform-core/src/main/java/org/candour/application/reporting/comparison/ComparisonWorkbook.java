@@ -46,7 +46,9 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
     String type = Comparison.typeLabel(comparison.concept());
     for (PartnershipFigures figures : comparison.partnerships()) {
       for (Measure measure : Comparison.MEASURES) {
-        if (figures.shows(measure)) {
+        if (measure == Measure.ON_TIME || measure == Measure.LATE) {
+          timeliness(sheet, figures, measure);
+        } else if (figures.shows(measure)) {
           sheet.row(
               figures.name(), type, measure.label(), figures.count(measure), measure.definition());
         } else {
@@ -60,6 +62,23 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
             "Outcome: " + PartnershipFigures.outcomeLabel(outcome.getKey()),
             outcome.getValue(),
             Measure.DECISIONS.definition());
+      }
+    }
+  }
+
+  /** Each type of review has its own limit, and so its own row. */
+  private static void timeliness(
+      SpreadsheetWriter.Sheet sheet, PartnershipFigures figures, Measure measure)
+      throws IOException {
+    for (Map.Entry<String, PartnershipFigures> type : figures.byTypeName().entrySet()) {
+      PartnershipFigures own = type.getValue();
+      if (own.hasLimit()) {
+        sheet.row(
+            figures.name(),
+            type.getKey(),
+            measure.label(),
+            own.count(measure),
+            measure.definition());
       }
     }
   }

@@ -235,8 +235,31 @@ public record PartnershipFigures(
             .toList());
   }
 
-  /** Returns the board's measure; empty if no time limit was met or missed. */
-  Optional<PolicyWords.Share> timeliness() {
+  /**
+   * Returns the figures of each type of review that was decided, timed or overdue, by the policy's
+   * name for it. Types that share a concept may still have different limits.
+   */
+  Map<String, PartnershipFigures> byTypeName() {
+    Map<String, PartnershipFigures> types = new TreeMap<>();
+    timed()
+        .map(row -> row.review().typeName())
+        .distinct()
+        .forEach(name -> types.put(name, only(review -> review.typeName().equals(name))));
+    return types;
+  }
+
+  private Stream<CountedRow> timed() {
+    return Stream.of(words().measured(), words().overdue(), rows(Measure.DECISIONS))
+        .flatMap(List::stream);
+  }
+
+  /** Whether any review that was decided, timed or overdue has a time limit. */
+  boolean hasLimit() {
+    return timed().anyMatch(row -> row.review().limit().isPresent());
+  }
+
+  /** Returns the board's measure for each type that met or missed a time limit. */
+  List<PolicyWords.Share> timeliness() {
     return words().timeliness();
   }
 
@@ -246,8 +269,7 @@ public record PartnershipFigures(
 
   /** Returns the commonest limit, since a single review may have had an extension. */
   public Optional<Limit> limit() {
-    return Stream.of(Measure.REFERRALS, Measure.ON_TIME, Measure.LATE)
-        .flatMap(measure -> rows(measure).stream())
+    return Stream.concat(rows(Measure.REFERRALS).stream(), timed())
         .flatMap(row -> row.review().limit().stream())
         .map(
             limit ->

@@ -58,6 +58,11 @@ public record Figures(
     return new Figures(fullReviews, period, day, records.stream().filter(wanted).toList());
   }
 
+  /** Returns the figures for the type of review that has this name. */
+  public Figures ofTypeNamed(String name) {
+    return only(review -> review.typeName().equals(name));
+  }
+
   public int count(Measure measure) {
     return rows(measure).size();
   }

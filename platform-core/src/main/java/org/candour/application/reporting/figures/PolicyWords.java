@@ -29,11 +29,12 @@ public record PolicyWords(Figures figures) {
       Pattern.compile("(?i)((?!(an?|the|to) )[\\p{L}-]+ )+review");
 
   /**
-   * How many reviews met their first time limit.
+   * How many reviews of one type met their first time limit.
    *
+   * @param type the name of that type
    * @param caption such as "rapid reviews reached the national Panel within 15 working days"
    */
-  public record Share(int onTime, int total, String caption) {
+  public record Share(String type, int onTime, int total, String caption) {
     /** Such as "9 of 12". */
     public String figure() {
       return onTime + " of " + total;
@@ -135,17 +136,15 @@ public record PolicyWords(Figures figures) {
     return Sentence.nameInSentence(name);
   }
 
-  /** Returns the share of all that were measured, in the words that are true of them all. */
-  public Optional<Share> timeliness() {
-    return Optional.of(measured()).filter(rows -> !rows.isEmpty()).map(this::share);
-  }
-
-  /** Returns a share for each type of review, the largest first. */
-  public List<Share> timelinessByType() {
+  /**
+   * Returns a share for each type of review, the largest first. They are never added together,
+   * because each type has its own limit.
+   */
+  public List<Share> timeliness() {
     Collection<List<CountedRow>> types = grouped(measured(), ReviewSummary::typeName).values();
     boolean distinct = grouped(measured(), PolicyWords::nounOf).size() == types.size();
     return types.stream()
-        .map(rows -> distinct ? share(rows) : share(rows, referralOf(rows.get(0).review())))
+        .map(rows -> share(rows, distinct ? noun(rows) : referralOf(rows.get(0).review())))
         .sorted(Comparator.comparingInt(Share::total).reversed())
         .toList();
   }
@@ -167,10 +166,6 @@ public record PolicyWords(Figures figures) {
         .toList();
   }
 
-  private Share share(List<CountedRow> rows) {
-    return share(rows, noun(rows));
-  }
-
   private Share share(List<CountedRow> rows, String noun) {
     String verb = noun.equals(ReviewConcepts.ALWAYS_HELD) ? "completed" : "considered";
     List<ReviewSummary> reviews = rows.stream().map(CountedRow::review).toList();
@@ -185,6 +180,7 @@ public record PolicyWords(Figures figures) {
     String work =
         toPanel ? "reached the national Panel" : Plural.choose(rows.size(), "was ", "were ") + verb;
     return new Share(
+        reviews.get(0).typeName(),
         CountedRow.matching(rows, row -> row.review().limitMetOn().isPresent()).size(),
         rows.size(),
         String.join(

@@ -79,18 +79,15 @@ public record LateListQuery(RequestContext request) {
     Optional<LocalDate> met = Boards.lastMeeting(request);
     Optional<LocalDate> droppedSince = Optional.of(met.orElse(LocalDate.EPOCH));
     UnfinishedWork unfinished = unfinished(EVERY_LIST, droppedSince);
+    List<LateWork> tasks = tasks(unfinished, DueDuty.rows(request), EVERY_LIST, group).toList();
     List<LateAction> actions =
         actions(unfinished, droppedSince)
-            .filter(
-                late ->
-                    group
-                        .map(body -> ActionOwnership.isLogOf(body, late.review(), request))
-                        .orElse(true))
+            .filter(late -> group.map(body -> isReported(body, late, tasks)).orElse(true))
             .toList();
     LateSources sources = new LateSources(request, unfinished, others != SearchScope.Others.NONE);
     sources.read(actions);
     List<Row> rows =
-        Stream.concat(actions.stream(), tasks(unfinished, DueDuty.rows(request), EVERY_LIST, group))
+        Stream.concat(actions.stream(), tasks.stream())
             .map(work -> new Row(work, work.wording(sources)))
             .toList();
     sources.logAccess();
@@ -100,6 +97,14 @@ public record LateListQuery(RequestContext request) {
         today(),
         met,
         rows.stream().map(row -> item(row.work(), row.wording(), sources, check)).toList());
+  }
+
+  /** A report that lists a review hides none of its late work. */
+  private boolean isReported(String body, LateAction action, List<LateWork> listed) {
+    return listed.stream()
+            .anyMatch(
+                work -> work instanceof LateReview late && late.review().equals(action.review()))
+        || ActionOwnership.isOverseenBy(body, action.review(), request);
   }
 
   private LateItem item(
@@ -147,25 +152,29 @@ public record LateListQuery(RequestContext request) {
                     group
                         .filter(body -> Boards.isOpenedBy(body, review, request.framework()))
                         .isPresent();
-                LateReview.of(
+                wholeRow(
                         review,
-                        duties
-                            .ownTasks(summary, review)
-                            .filter(task -> ownBusiness || wanted.test(task)),
-                        request.now())
+                        duties.ownTasks(summary, review).toList(),
+                        task -> ownBusiness || wanted.test(task))
                     .ifPresent(reviews::add);
               }
             });
     PastReviewSummariser past = new PastReviewSummariser(request.data());
     for (ReviewSummary review : unfinished.imported()) {
-      LateReview.of(review, past.deadlines(review).stream().filter(wanted), request.now())
-          .ifPresent(reviews::add);
+      wholeRow(review, past.deadlines(review), wanted).ifPresent(reviews::add);
     }
     if (withRows.contains(HomeList.PUBLIC_REFERRALS)) {
       referrals.waiting().forEach(single::add);
     }
     return Stream.concat(
         reviews.stream(), single.stream().filter(late -> wanted.test(late.task())));
+  }
+
+  /** The wanted tasks decide whether a review is listed, but its row has everyone's. */
+  private Optional<LateReview> wholeRow(
+      ReviewSummary review, List<OwedTask> owed, Predicate<OwedTask> wanted) {
+    return LateReview.of(review, owed.stream().filter(wanted), request.now())
+        .flatMap(listed -> LateReview.of(review, owed.stream(), request.now()));
   }
 
   private Stream<LateAction> actions(UnfinishedWork unfinished, Optional<LocalDate> droppedSince) {

@@ -35,7 +35,7 @@ record ReportBrief(DraftContext draft, PeriodReportTemplate template, ReportCove
     if (template.sections().stream().anyMatch(showing(PeriodReportTemplate.Listing.TIMELINESS))) {
       new PolicyWords(figures)
           .timeliness()
-          .ifPresent(share -> lines.add(draft.line(List.of(), share.figure(), share.caption())));
+          .forEach(share -> lines.add(draft.line(List.of(), share.figure(), share.caption())));
     }
     for (Share share : shares(figures)) {
       if (share.total() > 0) {

@@ -114,11 +114,16 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .columns("Against the first time limit", "Reviews");
     PolicyWords words = new PolicyWords(figures);
     List<String> sentences = new ArrayList<>();
-    words.timelinessByType().forEach(share -> sentences.add(share.sentence()));
-
-    if (!words.measured().isEmpty()) {
-      figures.timeliness().forEach(table::count);
-    } else if (figures.count(Measure.DECISIONS) > 0) {
+    List<PolicyWords.Share> shares = words.timeliness();
+    for (PolicyWords.Share share : shares) {
+      sentences.add(share.sentence());
+      String type = shares.size() == 1 ? "" : share.type() + ": ";
+      figures
+          .ofTypeNamed(share.type())
+          .timeliness()
+          .forEach((result, rows) -> table.count(type + result, rows));
+    }
+    if (shares.isEmpty() && figures.count(Measure.DECISIONS) > 0) {
       sentences.add("We could not measure whether decisions were on time");
     }
     words.overdueSentence().ifPresent(sentences::add);

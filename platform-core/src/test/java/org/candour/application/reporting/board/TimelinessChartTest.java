@@ -63,11 +63,38 @@ class TimelinessChartTest {
     ReviewSummary done = review("A", Unit.WORKING_DAY, MET);
     ReviewSummary open = review("B", Unit.WORKING_DAY, Optional.empty());
 
-    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 referral");
+    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 ");
     Chart later = chart(DUE.plusDays(7), done, open);
-    assertThat(later.headline()).startsWith("1 of 2 referrals");
+    assertThat(later.headline()).startsWith("1 of 2 ");
     assertThat(later.rows())
         .contains(List.of("B", "20 working days so far", "15 working days", "Late"));
+  }
+
+  @Test
+  void never_adds_two_types_together_here_or_in_the_board_paper() {
+    ReviewSummary adult =
+        RecordCopy.with(review("B", Unit.DAY, Optional.empty()), "typeName", "Adult");
+    ReviewSummary child = RecordCopy.with(review("A", Unit.WORKING_DAY, MET), "typeName", "Child");
+    LocalDate day = DUE.plusDays(7);
+    List<String> sentences =
+        List.of(
+            "0 of 1 “Adult” referral was considered within 15 days",
+            "1 of 1 “Child” referral was considered within 15 working days");
+    Figures figures =
+        Figures.of(
+            Northshire.FIRST,
+            new ReviewSummaries(day, List.of(adult, child), row -> ReviewSummaries.Access.OPEN),
+            ReportPeriod.yearTo(day));
+
+    assertThat(chart(day, adult, child).headline()).isEqualTo(String.join(". ", sentences));
+    List<PaperBlock> blocks =
+        new PaperFigures(Northshire.FIRST.register(), figures, Optional.empty())
+            .timeliness()
+            .toList();
+    assertThat(blocks).map(PaperBlock::heading).isEqualTo(sentences);
+    assertThat(blocks)
+        .map(block -> block.rows().get(0))
+        .containsExactly(List.of("On time", "0"), List.of("On time", "1"));
   }
 
   @Test

@@ -148,6 +148,49 @@ class ComparisonTest {
   }
 
   @Test
+  void give_each_type_its_own_row_and_limit() {
+    ReviewSummary slow = RecordCopy.with(reviews(1, 2026, "none", 20).get(0), "typeName", "Adult");
+    ReviewSummary untimed =
+        RecordCopy.with(RecordCopy.with(slow, "typeName", "Local"), "limit", Optional.empty());
+    List<ReviewSummary> rows = Stream.concat(ROWS.stream(), Stream.of(slow, untimed)).toList();
+
+    Chart chart = charts(STANDARD, figures(rows, STANDARD, ReviewSummaries.Access.OPEN)).get(1);
+
+    assertThat(chart.headline()).endsWith("0 of 1 “Adult” referral was considered within 15 days");
+    assertThat(chart.rows())
+        .map(row -> String.join("|", row.subList(1, row.size())))
+        .containsExactly(
+            "Adult|0|1|0|20|15 days",
+            "Local|Not measured|Not measured|Not measured|20|None",
+            "Rapid|9|7|0|10|15 days");
+    assertThat(((StackedBars) chart.plot().orElseThrow()).bars())
+        .map(StackedBars.Bar::detail)
+        .containsExactly("Adult", "Rapid");
+  }
+
+  @Test
+  void head_the_outcomes_with_the_greatest_difference_and_never_with_a_sum() {
+    PartnershipFigures usual = deciding(1, 3);
+
+    assertThat(
+            charts(STANDARD, usual, deciding(9, 3), deciding(2, 3), deciding(0, 1))
+                .get(0)
+                .headline())
+        .matches("“None” was 75% of decisions in .+, and 0% to 40% elsewhere");
+    assertThat(charts(STANDARD, usual, usual).get(0).headline()).startsWith("4 decisions made in ");
+  }
+
+  private static PartnershipFigures deciding(int none, int review) {
+    return figures(
+        Stream.concat(
+                reviews(none, 2026, "none", 10).stream(),
+                reviews(review, 2026, "review", 10).stream())
+            .toList(),
+        STANDARD,
+        ReviewSummaries.Access.OPEN);
+  }
+
+  @Test
   void name_a_partnership_that_differs() {
     assertThat(
             charts(
@@ -162,7 +205,7 @@ class ComparisonTest {
   }
 
   @Test
-  void name_late_referrals_apart_from_missed_deadlines_in_the_paper() {
+  void add_no_time_limits_together_in_the_papers_key_figures() {
     Years year = years("2025", "").orElseThrow();
     Comparison comparison =
         new Comparison(
@@ -176,9 +219,8 @@ class ComparisonTest {
         .filteredOn(Passage.KeyFigures.class::isInstance)
         .singleElement()
         .asString()
-        .contains("value=6, caption=referrals past the time limit")
         .contains("caption=actions overdue on 31 December 2025")
-        .doesNotContain("missed");
+        .doesNotContain("missed", "time limit");
   }
 
   @Test

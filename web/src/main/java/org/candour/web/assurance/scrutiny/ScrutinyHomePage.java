@@ -36,7 +36,8 @@ public record ScrutinyHomePage(
    * One partnership.
    *
    * @param late what is overdue in it, as a sentence; empty if the reader may not know
-   * @param timeliness the board's measure, as a sentence; empty if nothing was measured
+   * @param timeliness the board's measure, as a sentence for each type of review; empty if nothing
+   *     was measured
    * @param progress how far its latest audit has got, as text
    * @param segments whether each case of that audit is done
    * @param pages the partnership's own pages
@@ -60,7 +61,7 @@ public record ScrutinyHomePage(
   static ScrutinyHomePage of(
       List<ScrutinyWorkspace> workspaces,
       Function<TenantUser, Optional<LateCounts>> late,
-      Function<TenantUser, Optional<PolicyWords.Share>> timeliness,
+      Function<TenantUser, List<PolicyWords.Share>> timeliness,
       LocalDate today) {
     List<String> overdue =
         workspaces.stream()
@@ -125,7 +126,7 @@ public record ScrutinyHomePage(
   private static Card card(
       ScrutinyWorkspace workspace,
       Optional<LateCounts> late,
-      Optional<PolicyWords.Share> timeliness,
+      List<PolicyWords.Share> timeliness,
       LocalDate today) {
     Caller caller = workspace.caller();
     Optional<ScrutinyWorkspace.Task> next = workspace.nextTask();
@@ -135,7 +136,11 @@ public record ScrutinyHomePage(
     return new Card(
         Link.to(name(workspace), WorkspaceUrls.base(caller) + "/work"),
         late.map(counts -> counts.headline() + ".").orElse(""),
-        timeliness.map(share -> "In the last 12 months, " + share.sentence() + ".").orElse(""),
+        timeliness.isEmpty()
+            ? ""
+            : "In the last 12 months, "
+                + String.join(". ", timeliness.stream().map(PolicyWords.Share::sentence).toList())
+                + ".",
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
             .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),
         next.map(task -> due(task, today)).orElse("Nothing due"),

@@ -1,0 +1,73 @@
+package org.candour.application.reporting.comparison;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import org.candour.application.reporting.figures.Measure;
+
+/** How often one partnership chose an outcome, beside how often the others did. */
+record OutcomeContrast(
+    String outcome, PartnershipFigures partnership, List<PartnershipFigures> others) {
+  /**
+   * Finds the partnership that chose an outcome most often beyond what the others' practice would
+   * predict. That is counted in decisions, so that a share of very few cannot lead.
+   */
+  static Optional<OutcomeContrast> greatest(List<PartnershipFigures> all) {
+    List<PartnershipFigures> deciding = all.stream().filter(each -> decided(each) > 0).toList();
+    if (deciding.size() < 2) {
+      return Optional.empty();
+    }
+    List<OutcomeContrast> contrasts = new ArrayList<>();
+    for (int index = 0; index < deciding.size(); index++) {
+      List<PartnershipFigures> others = new ArrayList<>(deciding);
+      PartnershipFigures own = others.remove(index);
+      own.outcomes().keySet().stream()
+          .filter(outcome -> !outcome.isEmpty())
+          .forEach(outcome -> contrasts.add(new OutcomeContrast(outcome, own, others)));
+    }
+    return contrasts.stream()
+        .filter(OutcomeContrast::standsOut)
+        .max(Comparator.comparingDouble(OutcomeContrast::excess));
+  }
+
+  /** Such as "“No further action” was 75% of decisions in Kent, and 24% to 39% elsewhere". */
+  String sentence() {
+    LongSummaryStatistics range = elsewhere();
+    return "“%s” was %s%% of decisions in %s, and %s%s%% elsewhere"
+        .formatted(
+            PartnershipFigures.outcomeLabel(outcome),
+            percent(partnership),
+            partnership.shortName(),
+            range.getMin() == range.getMax() ? "" : range.getMin() + "% to ",
+            range.getMax());
+  }
+
+  private boolean standsOut() {
+    return percent(partnership) > elsewhere().getMax();
+  }
+
+  private double excess() {
+    double usual =
+        (double) others.stream().mapToLong(this::chosen).sum()
+            / others.stream().mapToInt(OutcomeContrast::decided).sum();
+    return chosen(partnership) - usual * decided(partnership);
+  }
+
+  private LongSummaryStatistics elsewhere() {
+    return others.stream().mapToLong(this::percent).summaryStatistics();
+  }
+
+  private long percent(PartnershipFigures figures) {
+    return Math.round(100.0 * chosen(figures) / decided(figures));
+  }
+
+  private long chosen(PartnershipFigures figures) {
+    return figures.outcomes().getOrDefault(outcome, 0L);
+  }
+
+  private static int decided(PartnershipFigures figures) {
+    return figures.count(Measure.DECISIONS);
+  }
+}
