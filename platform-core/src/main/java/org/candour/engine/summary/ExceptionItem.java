@@ -1,6 +1,7 @@
 package org.candour.engine.summary;
 
 import java.time.LocalDate;
+import java.util.Locale;
 import java.util.Optional;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.KnownEntry;
@@ -41,6 +42,11 @@ public record ExceptionItem(
 
     public String label() {
       return label;
+    }
+
+    /** Returns its name in links and the API, such as {@code limit-missed}. */
+    public String code() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 

@@ -29,6 +29,11 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
     TASKS,
     OWED_ACTIONS,
     DECISIONS,
+    /** Those that are new to the board. A line with no first cell continues the one before. */
+    EXCEPTIONS,
+    EXCEPTION_KINDS,
+    LATE_RETURNS,
+
     TIMELINESS,
     REVIEWS,
     COMPLETED,
@@ -53,6 +58,11 @@ public record PaperBlock(Kind kind, String heading, List<Line> lines, String not
         case COMPLETED -> List.of("Agency", "Completed", "Total");
         case LATE -> List.of("What", "From", "Owner", "First due", "Status", "Reason", "Overdue");
         case DECISIONS -> List.of("Decision", "About", "Detail");
+        case EXCEPTIONS ->
+            List.of(
+                "Review", "Reference", "What happened", "Note", "Owner", "When", "Dates", "Late");
+        case EXCEPTION_KINDS -> List.of("Exception", "Number", "Detail");
+        case LATE_RETURNS -> List.of("Agency", "Late or never sent", "Returns");
         case TIMELINESS -> List.of("Timeliness", "Number");
         case REVIEWS -> List.of("Review", "Published", "Under way");
         case ACTIONS ->

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
+import org.candour.application.reporting.exceptions.ExceptionQuery;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.late.ActionOwnership;
@@ -44,13 +46,26 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
    *     case
    */
   List<PaperBlock> forBoard(boolean circulated) {
-    List<PaperBlock> figures = new StoredFigures(records()).current(summaries);
-    return forBoard(circulated, figures, ReportPeriod.yearTo(summaries.day()));
+    StoredFigures.Year year = new StoredFigures(records()).year(summaries);
+    List<PaperBlock> paper =
+        forBoard(circulated, year.blocks(), ReportPeriod.yearTo(summaries.day()));
+    return year.exceptions().map(counts -> withExceptions(paper, counts)).orElse(paper);
   }
 
   /** Returns the same, to be circulated, for a year that the summaries cover. */
   List<PaperBlock> forYear(ReportPeriod year) {
-    return forBoard(true, figures(year).blocks(), year);
+    PaperFigures figures = figures(year);
+    return withExceptions(
+        forBoard(true, figures.blocks(), year), ExceptionCounts.of(figures.figures(), framework()));
+  }
+
+  private List<PaperBlock> withExceptions(List<PaperBlock> paper, ExceptionCounts counts) {
+    List<PaperBlock> exceptions =
+        new ExceptionQuery(request)
+            .sinceBoardMet(summaries)
+            .map(list -> ExceptionBlocks.of(list, counts))
+            .orElse(List.of(ExceptionBlocks.hidden()));
+    return Stream.concat(paper.stream(), exceptions.stream()).toList();
   }
 
   private List<PaperBlock> forBoard(

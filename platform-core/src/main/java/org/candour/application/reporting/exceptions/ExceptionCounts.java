@@ -31,6 +31,10 @@ import org.candour.engine.summary.ReviewSummary;
 public record ExceptionCounts(
     int reviews, int withException, List<OfKind> kinds, List<OfAgency> agencies) {
 
+  /** Stands in for exceptions, which reveal outcomes, while the reader is auditing blind. */
+  public static final String HIDDEN_WHILE_BLIND =
+      "Exceptions are hidden until you have revealed every case in your blind sample.";
+
   /** Says what is counted, beside the figures. */
   public static final String DEFINITION =
       "An exception is something that the board should know about. It does not mean that anyone"

@@ -2,8 +2,10 @@ package org.candour.application.reporting.exceptions;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.late.Boards;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -18,13 +20,24 @@ public record ExceptionQuery(RequestContext request) {
 
   /** Returns empty while the reader is auditing blind, because exceptions reveal outcomes. */
   public Optional<ExceptionList> sinceBoardMet() {
+    return sinceBoardMet(new ReviewSummaryQuery(request).readActive());
+  }
+
+  /** Returns the same to a caller who has already read at least the active cases. */
+  public Optional<ExceptionList> sinceBoardMet(ReviewSummaries active) {
+
     ReviewSummaryQuery query = new ReviewSummaryQuery(request);
     if (query.isAuditingBlind()) {
       return Optional.empty();
     }
     Optional<LocalDate> met = Boards.lastMeeting(request);
     LocalDate since = met.orElse(LocalDate.EPOCH);
-    ReviewSummaries summaries = query.readNewestExceptions(since, ExceptionList.MAX_ROWS + 1);
+    Set<String> closed = new HashSet<>(query.conflicts());
+    active.reviews().stream()
+        .filter(review -> active.access(review) == ReviewSummaries.Access.CONFLICT)
+        .forEach(review -> closed.add(review.subject()));
+    ReviewSummaries summaries =
+        active.with(query.readNewestExceptions(since, ExceptionList.MAX_ROWS + 1 + closed.size()));
     List<ReviewSummary> named =
         summaries.reviews().stream()
             .filter(ReviewSummary::isInCase)

@@ -3,7 +3,10 @@ package org.candour.application.reporting.summary;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -55,6 +58,17 @@ public final class ReviewSummaries {
   /** Returns the same as at the end of an earlier day. Access stays as it is today. */
   public ReviewSummaries asAt(LocalDate earlier) {
     return earlier.isBefore(day) ? new ReviewSummaries(earlier, rows, access) : this;
+  }
+
+  /** Adds the cases of another reading by the same reader, on the same day. */
+  public ReviewSummaries with(ReviewSummaries other) {
+    Set<String> known = rows.stream().map(ReviewSummary::subject).collect(Collectors.toSet());
+    return new ReviewSummaries(
+        day,
+        Stream.concat(
+                rows.stream(), other.rows.stream().filter(row -> !known.contains(row.subject())))
+            .toList(),
+        row -> known.contains(row.subject()) ? access(row) : other.access(row));
   }
 
   /** Returns the live and imported reviews, without the matters. */

@@ -86,21 +86,16 @@ public record ReviewSummaryQuery(RequestContext request) {
   }
 
   /**
-   * Returns the active cases, and enough others to give the caller this many with the newest
-   * exceptions since a day.
+   * Returns this many cases with the newest exceptions since a day. Read the active cases first,
+   * which brings their summaries up to date.
    */
-  public ReviewSummaries readNewestExceptions(LocalDate since, int wanted) {
+  public ReviewSummaries readNewestExceptions(LocalDate since, int maximum) {
     SummaryProjector projector = projector();
     Map<String, CaseSummary> cases =
         projector.current(
-            repository().possiblyActive(request.partnership(), request.now()),
-            summary -> !summary.hasExpired(request.now()));
-    Set<String> conflicts = conflicts();
-    int maximum = wanted + hidden(cases, conflicts).size();
-    cases.putAll(
-        projector.current(
             repository().withNewestExceptions(request.partnership(), since, maximum),
-            summary -> true));
+            summary -> true);
+    Set<String> conflicts = conflicts();
     return new ReviewSummaries(
         request.today(),
         projector.rows(cases, List.of(), List.of()),

@@ -17,6 +17,7 @@ public record BoardOverviewPage(
     String day,
     LateTable late,
     List<PaperBlock> decisions,
+    ExceptionsPart exceptions,
     String period,
     List<Card> cards,
     List<PaperBlock> method) {
@@ -39,6 +40,7 @@ public record BoardOverviewPage(
         Sentence.day(position.day()),
         LateTable.of(position.caller(), paper),
         paper.ofKind(PaperBlock.Kind.DECISIONS).toList(),
+        ExceptionsPart.of(position.caller(), paper),
         period,
         paper.figures().stream().map(BoardOverviewPage::card).toList(),
         paper.ofKind(PaperBlock.Kind.METHOD).toList());
@@ -48,7 +50,8 @@ public record BoardOverviewPage(
     return switch (block.kind()) {
       case TIMELINESS ->
           new Card(block.heading(), timeliness(block.rows()), List.of(), block.note());
-      case COMPLETED -> new Card(block.heading(), completed(block.rows()), List.of(), block.note());
+      case COMPLETED ->
+          new Card(block.heading(), shares(block.rows(), false), List.of(), block.note());
       default -> new Card(block.heading(), List.of(), counts(block), block.note());
     };
   }
@@ -69,8 +72,9 @@ public record BoardOverviewPage(
         .toList();
   }
 
-  private static List<Meter> completed(List<List<String>> rows) {
-    int most = rows.stream().mapToInt(cells -> number(cells, 2)).max().orElseThrow();
+  /** Each row has a name, a part and its whole. */
+  static List<Meter> shares(List<List<String>> rows, boolean late) {
+    int most = rows.stream().mapToInt(cells -> number(cells, 2)).max().orElse(0);
     return rows.stream()
         .map(
             cells ->
@@ -79,7 +83,7 @@ public record BoardOverviewPage(
                     cells.get(1) + " of " + cells.get(2),
                     percent(number(cells, 2), most),
                     percent(number(cells, 1), most),
-                    false))
+                    late))
         .toList();
   }
 
