@@ -50,6 +50,7 @@ class BoardPaperTest {
               "was decided, but its report is not recorded as sent",
               "to the national Panel.",
               "has an overdue task.",
+              "to check the impact of a completed action.",
               "has waited 10 months",
               "for the Review Group to sign off the action plan.",
               "has 3 overdue actions.",

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -57,29 +58,35 @@ record ReviewProgressWords(
   }
 
   /**
-   * Returns the oldest task, among those that are behind if any is. A decision waits for its
-   * returns before anything else.
+   * Returns the oldest task, among those that are furthest behind. A decision waits for its returns
+   * before anything else.
    */
   Optional<Task> next(LateItem item) {
+    LateItem.Standing worst = item.lead().standing();
     boolean undecided = timeUndecided().isPresent();
     return tasks.stream()
         .min(
             Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
-                .thenComparing(task -> !isListed(task, item))
+                .thenComparing(
+                    task -> listed(task, item).filter(late -> late.standing() == worst).isEmpty())
+                .thenComparing(task -> listed(task, item).isEmpty())
                 .thenComparing(ReviewProgressWords::readySince)
                 .thenComparing(task -> task.rank().position()));
   }
 
   ReviewProgressWords onlyListedIn(LateItem item) {
     return new ReviewProgressWords(
-        framework, review, tasks.stream().filter(task -> isListed(task, item)).toList(), day);
+        framework,
+        review,
+        tasks.stream().filter(task -> listed(task, item).isPresent()).toList(),
+        day);
   }
 
-  private boolean isListed(Task task, LateItem item) {
+  private Optional<LateTask> listed(Task task, LateItem item) {
     Set<String> names =
         Stream.concat(Stream.of(task.name()), step(task).map(Step::taskName).stream())
             .collect(Collectors.toSet());
-    return item.tasks().stream().anyMatch(late -> names.contains(late.name()));
+    return item.tasks().stream().filter(late -> names.contains(late.name())).findFirst();
   }
 
   /** Returns a whole sentence about a task. */

@@ -82,7 +82,7 @@ final class WaitingItems {
           .orElseGet(() -> since.isBefore(day) ? "Waiting " + SummaryLine.time(since, day) : "");
     }
 
-    /** Whether an item of late work says no more than that this decision is waiting. */
+    /** Whether a task of some late work is this decision. */
     boolean covers(LateItem item, LateTask task) {
       return review.reference().equals(item.reference())
           && review.review().equals(item.id())
