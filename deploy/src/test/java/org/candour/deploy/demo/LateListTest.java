@@ -80,6 +80,9 @@ class LateListTest {
         .map(LateItem::id)
         .contains("child-death-highlights", "body:mktsp")
         .doesNotHaveDuplicates();
+    assertThat(list.counts().headline())
+        .matches(
+            "3 reviews, .* are overdue, and \\d more reviews? (has an overdue task|have overdue tasks)");
     assertThat(paper(Optional.empty())).isEqualTo(list);
     assertThat(paper(Optional.of("child-death")).items())
         .isNotEmpty()

@@ -29,6 +29,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.underway.ListedStep;
 import org.candour.engine.underway.PastWork;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Each type of review of Kent and of the template, added while under way")
 class UnderWayPathwaysTest {
@@ -109,6 +111,25 @@ class UnderWayPathwaysTest {
                 .number())
         .isEqualTo(1);
     assertThat(driver.assessment().findings()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {7, 8})
+  void is_not_late_if_it_was_decided_in_four_days_and_its_publication_is_overdue(int version) {
+    Framework kent = BundledFrameworks.framework(new PartnershipId("kent"), version);
+    UnderWayOutline outline = UnderWayOutline.of(kent, "practice-review").orElseThrow();
+    PastStep decision =
+        new PastStep("decision", false, RECEIVED.plusDays(4), Optional.of("lcspr"), Map.of());
+    CaseDriver driver = CaseDriver.of(kent);
+    driver
+        .journal()
+        .addAll(new Walk(outline, 0).add(List.of(decision), List.of()).caseFile().journal());
+    driver.on(TODAY.plusMonths(9).toString());
+
+    assertThat(driver.step("published").due())
+        .anyMatch(
+            due -> !due.target() && due.day().filter(TODAY.plusMonths(9)::isAfter).isPresent());
+    assertThat(FirstLimit.of(driver.review())).isEmpty();
   }
 
   @Test

@@ -56,11 +56,6 @@ public record LateItem(
         .orElse(worst);
   }
 
-  /** Whether it is a review that has a late task, while its own time limit has not passed. */
-  public boolean hasOnlyLateTasks() {
-    return key().onlyTask();
-  }
-
   LateCounts.Key key() {
     return LateCounts.Key.of(
         kind,

@@ -1,0 +1,64 @@
+package org.candour.web.assurance.scrutiny;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.web.TestPageRenderer.rendered;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.reporting.figures.PolicyWords.Share;
+import org.candour.application.reporting.late.LateCounts;
+import org.candour.application.reporting.late.LateItem.Kind;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The scrutineer's home page")
+class ScrutinyHomePageTest {
+  @Test
+  void counts_each_partnership_on_its_own_card_and_each_type_by_its_own_limit() {
+    Caller first = CasePageFixture.any().caller(PrimaryRole.SCRUTINEER);
+    Caller second =
+        RecordCopy.with(
+            first, "user", new TenantUser(new PartnershipId("southshire"), first.user().person()));
+    Map<TenantUser, LateCounts> late =
+        Map.of(
+            first.user(),
+                new LateCounts(Map.of(new LateCounts.Key(Kind.REVIEW, Standing.OVERDUE), 4L)),
+            second.user(),
+                new LateCounts(
+                    Map.of(new LateCounts.Key(Kind.REVIEW, Standing.OVERDUE, true), 1L)));
+    List<Share> shares =
+        List.of(
+            new Share("Child", 2, 3, "within 15 days"),
+            new Share("Adult", 1, 1, "within 3 months"));
+
+    ScrutinyHomePage page =
+        ScrutinyHomePage.of(
+            List.of(workspace(first), workspace(second)),
+            user -> Optional.ofNullable(late.get(user)),
+            user -> user.equals(first.user()) ? shares : List.of(),
+            LondonTime.dayOf(CasePageFixture.NOW));
+
+    assertThat(rendered("scrutiny/home.vm", page))
+        .containsSubsequence(
+            "cd-scrutiny-card",
+            "4 reviews are overdue.",
+            "In the last 12 months, 2 of 3 within 15 days. 1 of 1 within 3 months.",
+            "cd-scrutiny-card\"",
+            "1 review has an overdue task.")
+        .doesNotContain("5 reviews", "more review");
+  }
+
+  private static ScrutinyWorkspace workspace(Caller caller) {
+    return new ScrutinyWorkspace(caller, List.of(), List.of(), false, List.of(), List.of());
+  }
+}
