@@ -3,6 +3,7 @@ package org.candour.deploy.simulation;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.candour.application.reporting.board.PaperLayout;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PlainPassages;
@@ -15,10 +16,18 @@ import org.candour.domain.body.Register;
  */
 record PaperChecks(World world, Reading reading) {
 
-  /** The list of late work and its verdict are left to {@link LatenessChecks}. */
+  /**
+   * The list of late work and its verdict are left to {@link LatenessChecks}. Exceptions have their
+   * own tally.
+   */
   void check(List<Passage> paper) {
     String heading = "";
+    String chapter = "";
     for (Passage passage : paper) {
+      chapter = passage instanceof Passage.Chapter next ? next.text() : chapter;
+      if (chapter.equals(PaperLayout.EXCEPTIONS)) {
+        continue;
+      }
       if (passage instanceof Passage.Heading above) {
         heading = above.text();
       }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.StatusTable;
@@ -17,6 +18,7 @@ import org.candour.domain.rule.Sentence;
 public record PaperLayout(List<PaperBlock> blocks) {
   public static final String LAST_12_MONTHS = "The last 12 months";
 
+  public static final String EXCEPTIONS = "Exceptions";
   static final String YES = "Yes";
   private static final String APPENDIX = "Appendix: the actions";
   private static final String LATE = "Late or waiting";
@@ -48,6 +50,7 @@ public record PaperLayout(List<PaperBlock> blocks) {
     boolean firstPage = hasFirstPage();
     return Stream.<List<? extends Passage>>of(
             firstPage ? firstPage(written) : openingAsSent(),
+            chapter(EXCEPTIONS, exceptions(period)),
             chapter(
                 period,
                 figures().stream()
@@ -112,6 +115,28 @@ public record PaperLayout(List<PaperBlock> blocks) {
     Passage headline = new Passage.Outcome(verdict.heading() + ".");
     return new Passage.Labelled.Row(
         "The position", true, "", Stream.concat(Stream.of(headline), content(verdict)).toList());
+  }
+
+  /** Names those that are new to the board, and then counts those of the period. */
+  private Stream<Passage> exceptions(String period) {
+    List<Passage> passages = new ArrayList<>();
+    for (PaperBlock named : ofKind(PaperBlock.Kind.EXCEPTIONS).toList()) {
+      passages.add(new Passage.Words(named.heading()));
+      if (!named.lines().isEmpty()) {
+        passages.add(ExceptionBlocks.table(named));
+      }
+    }
+    List<PaperBlock> counts =
+        Stream.concat(ofKind(PaperBlock.Kind.EXCEPTION_KINDS), ofKind(PaperBlock.Kind.LATE_RETURNS))
+            .toList();
+    for (PaperBlock count : counts) {
+      passages.add(new Passage.Heading(period + ": " + Sentence.uncapitalise(count.heading())));
+      content(count).forEach(passages::add);
+    }
+    if (!counts.isEmpty()) {
+      passages.add(new Passage.Note(ExceptionCounts.DEFINITION));
+    }
+    return passages.stream();
   }
 
   /** Lays out a paper that an earlier release sent, or one that has only figures. */
@@ -257,6 +282,8 @@ public record PaperLayout(List<PaperBlock> blocks) {
                               cells.get(1) + " of " + cells.get(2),
                               true))
                   .toList());
+      case EXCEPTION_KINDS, LATE_RETURNS ->
+          new Passage.Table(block.heading(), block.kind().columns(), rows);
       default -> new Passage.Table(block.heading(), block.kind().columns(), rows, true);
     };
   }
