@@ -70,15 +70,17 @@ final class WaitingItems {
   }
 
   /** A decision that can be made now. */
-  record Decision(ReviewSummary review, Step step, Optional<LocalDate> due, LocalDate since) {
+  record Decision(
+      ReviewSummary review, Step step, Optional<LocalDate> due, boolean target, LocalDate since) {
 
     boolean isOverdue(LocalDate day) {
-      return due.filter(day::isAfter).isPresent();
+      return !target && due.filter(day::isAfter).isPresent();
     }
 
     /** Returns its due date or, without one, how long it has waited. */
     String when(LocalDate day) {
-      return due.map(date -> (isOverdue(day) ? "Was due " : "Due ") + LateBlocks.shortDate(date))
+      String label = isOverdue(day) ? "Was due " : "Due ";
+      return due.map(date -> (target ? "Target " : label) + LateBlocks.shortDate(date))
           .orElseGet(() -> since.isBefore(day) ? "Waiting " + SummaryLine.time(since, day) : "");
     }
 
@@ -181,7 +183,9 @@ final class WaitingItems {
         .pathway(review.type())
         .flatMap(
             type -> wantedSteps(type).filter(step -> step.id().equals(task.step())).findFirst())
-        .map(step -> new Decision(review, step, task.lastDay(), task.timing().since()));
+        .map(
+            step ->
+                new Decision(review, step, task.lastDay(), task.isTarget(), task.timing().since()));
   }
 
   private Stream<Step> wantedSteps(ReviewType type) {
