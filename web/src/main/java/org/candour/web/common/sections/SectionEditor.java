@@ -167,10 +167,8 @@ public record SectionEditor(
       return answers.stream().anyMatch(answer -> !answer.listed());
     }
 
-    /**
-     * Whether its own text comes before its other boxes, as it does if it is more than an aside.
-     */
-    public boolean leadsWithText() {
+    /** Whether it has text of its own already, or nothing else to show. */
+    private boolean restsOnText() {
       boolean alone =
           passages.isEmpty() && answers.stream().allMatch(answer -> answer.text().isEmpty());
       return writable && (alone || !text.isEmpty());
@@ -229,11 +227,22 @@ public record SectionEditor(
     return outline.stream().filter(Entry::isDue).findFirst().orElse(outline.get(0)).id();
   }
 
+  /** Whether the open section's text is more than an aside, and so comes before its other boxes. */
+  public boolean leadsWithText() {
+    boolean mustBeWritten =
+        outline.stream()
+            .filter(entry -> entry.id().equals(section.id()))
+            .anyMatch(entry -> entry.gaps().contains(SectionGap.unwritten(true)));
+    return section.restsOnText()
+        || (section.writable()
+            && mustBeWritten
+            && section.answers().stream().allMatch(Answer::optional));
+  }
+
   /** Returns the name of the control that takes a quotation or an error that has no other. */
   String firstBox() {
     return section.answers().stream()
-        .filter(
-            answer -> !section.leadsWithText() && answer.needsBox() && answer.choices().isEmpty())
+        .filter(answer -> !leadsWithText() && answer.needsBox() && answer.choices().isEmpty())
         .map(Answer::name)
         .findFirst()
         .orElse(

@@ -33,6 +33,21 @@ class SectionEditorTest {
   }
 
   @Test
+  void stops_at_a_required_box_for_the_text_if_a_section_is_left_and_its_questions_are_optional() {
+    assertThat(leadsWithText("learning", true)).isTrue();
+    assertThat(leadsWithText("learning", false)).isFalse();
+    assertThat(leadsWithText("voice", true)).isFalse();
+  }
+
+  private static boolean leadsWithText(String section, boolean optional) {
+    SectionEditor.Answer drafted =
+        new SectionEditor.Answer("summary", "Summary", "", optional, "A fall.", false);
+    SectionEditor.Open open =
+        new SectionEditor.Open(section, "", "", "", 0, true, false, List.of(), List.of(drafted));
+    return new SectionEditor("", OUTLINE, open, List.of(), Map.of()).leadsWithText();
+  }
+
+  @Test
   void opens_the_preview_once_no_section_is_left() {
     SectionEditor.Open last = new SectionEditor.Open("voice", "", "", "", 0, true, List.of());
 
