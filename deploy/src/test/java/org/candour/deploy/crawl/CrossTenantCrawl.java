@@ -69,9 +69,15 @@ final class CrossTenantCrawl {
   /** Only the URLs that name the other partnership or its records. */
   void atForeignUrls(CrawlUser user, List<CrawlEndpoint> routes, TenantTestData other) {
     NotFoundBaseline usual = new NotFoundBaseline(user);
-    routes.stream()
-        .filter(asked -> !asked.open())
-        .forEach(asked -> crawlUrls(user, asked, other, usual));
+    for (CrawlEndpoint asked : routes) {
+      if (!asked.open()) {
+        try {
+          crawlUrls(user, asked, other, usual);
+        } catch (CrawlValues.MissingValueException none) {
+          findings.addUnfilled(none, user, asked);
+        }
+      }
+    }
   }
 
   /** The baseline responses that a user gets for things that do not exist. */

@@ -164,8 +164,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /**
-   * Returns these records after the agency that owes a return proposes another contact and is asked
-   * a question.
+   * Returns these records after the agency that owes a return proposes another contact, is asked a
+   * question and is given an action.
    */
   TenantTestData withProposalBy(CrawlUser contact) {
     String aCase = "/api/partnerships/" + partnership + "/cases/" + values.of("", "reference");
@@ -180,9 +180,17 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         aCase + "/questions",
         "{'agencies': ['%s'], 'text': 'Who took the call?', 'dueOn': '2099-01-01'}"
             .formatted(values.of("/return", "agency")));
-    all.put(
-        "{reference}/questions:place",
-        last(journal(unit, aCase), "agency-question-asked").path("place").asText());
+    String question = last(journal(unit, aCase), "agency-question-asked").path("place").asText();
+    for (String where : List.of("{reference}/questions", "changeAgencyQuestion", "uploadReply")) {
+      all.put(where + ":place", question);
+    }
+    unit.post(
+        aCase + "/entries",
+        ("{'do': 'agree-actions', 'review': 'review-1', 'actions': [{'what': 'Ring back.',"
+                + " 'agency': '%s', 'by': '2099-01-01'}]}")
+            .formatted(values.of("/return", "agency")));
+    all.put("{number}/more-time:number", "2");
+
     return new TenantTestData(unit, partnership, new CrawlValues(all), marks).withCurrentEtags();
   }
 
@@ -266,7 +274,12 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     aReturn(story, review, all);
     all.put("action", "action-1");
     all.put("recommendation", "recommendation-1");
+    all.put("/actions/add:standard", ""); // only an audit has standards
+    all.put("/actions/recommend:from", review.path("review").asText());
+    all.put("/actions/recommend:changes", "recommendation-1");
+    all.put("recordOnCase:proposal", "proposal-1");
     all.put("by", "2099-01-01");
+
     all.put("listActions:which", "open");
     all.put("{partnership}/actions:which", "");
     all.put(
@@ -307,7 +320,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("closes", "2099-01-01");
     all.put("comment", "2");
     all.put("table", CanaryCrawl.chronology("A visit"));
-    for (String text : List.of("measure", "method", "evidence", "title")) {
+    for (String text : List.of("recommends", "measure", "method", "evidence", "title")) {
       all.put(text, "A few words.");
     }
     all.put("revision", "1");
