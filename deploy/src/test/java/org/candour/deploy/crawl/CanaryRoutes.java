@@ -66,12 +66,12 @@ record CanaryRoutes(CanaryCase subject) {
           "GET /p/{partnership}/reports/{register}/{period}",
           "getPeopleJournal");
 
-  /** Routes about audits, publication, review documents and letters to the family. */
+  /** Routes about audits, publication and letters to the family. */
   private static final Pattern NOT_IN_MAIN_SCENARIO =
       Pattern.compile(
           "getScrutiny(Audit|Worksheet|Report)\\w*|getAudit(Form|Sheet|Report\\w*)?|getBulletinFile"
               + "|getPublication|getContactLetter|GET /p/.*/(audit|publication|audits/\\{reference}"
-              + "|documents/\\{document}|\\{member}/letters|\\{learningItem}/files)(/.*)?");
+              + "|\\{member}/letters|\\{learningItem}/files)(/.*)?");
 
   /** The query that makes a route show the most, by the end of its path. */
   private static final Map<String, String> QUERIES =

@@ -92,6 +92,7 @@ record CanaryScenarios(DemoUsers users) {
     steps.importChronology();
     mk.storeEach(steps::beginUpload);
     steps.manageAccess();
+    mk.storeEach(() -> steps.propose(UNIT, "cnwl"));
     Map<String, String> panel =
         Map.of("@DECIDER", "health", "helen-marsh", "council-children", "tom-ferris", "police");
     steps.callMeeting("lcrp", "recommendation", NO_SECRET);
@@ -106,6 +107,8 @@ record CanaryScenarios(DemoUsers users) {
     steps.confirmMinutes();
     steps.scrutinise();
     steps.agreeActions("bucks-fire");
+    mk.storeEach(() -> steps.checkFacts("draft-report", "review-report"));
+
     steps.finish();
     CanaryBusiness business = new CanaryBusiness(mk);
     mk.storeEach(
@@ -459,7 +462,7 @@ record CanaryScenarios(DemoUsers users) {
         asked.at("/requests/0/asked/place").asText());
     new CanarySteps(subject)
         .circulate(Role.AUTHOR, "draft-report", "review-report", "safeguarding-partners");
-    new CanarySteps(subject).propose("hospitals");
+    new CanarySteps(subject).propose(Role.AUTHOR, "hospitals");
     subject.onCase(UNIT, "{'do': 'name-family-contact', 'person': '@FAMILY_CONTACT'}");
     subject.onCase(
         Role.FAMILY_CONTACT,

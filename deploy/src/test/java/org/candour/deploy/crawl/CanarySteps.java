@@ -438,10 +438,10 @@ record CanarySteps(CanaryCase subject) {
     checkImpact();
   }
 
-  /** The reviewer's recommendation, and an action whose owner must not hear of it yet. */
-  void propose(String agency) {
+  /** Proposes a recommendation, and an action whose owner must not hear of it yet. */
+  void propose(Role author, String agency) {
     subject.onCase(
-        Role.AUTHOR,
+        author,
         "{'do': 'propose-recommendation', 'review': 'review-1', 'recommends': '$PROPOSED_RECOMMENDATION'}");
     subject.onCase(
         UNIT,
@@ -639,6 +639,8 @@ record CanarySteps(CanaryCase subject) {
   /** Sends a draft to two agencies, after declining to once. Only the first comments. */
   void checkFacts(String step, String document) {
     attach(UNIT, step + "&document=" + document, Canary.FACT_CHECK_FILE);
+    subject.remember("document", document);
+
     String entries = subject.caseUrl() + "/reviews/review-1/documents/" + document + "/entries";
     String sending =
         "{'do': '%s', 'version': 1, 'agencies': ['%s'], 'closes': '2099-01-05', 'message': '%s'}";
