@@ -258,6 +258,10 @@ class FactCheckTest {
     assertRefused(comment("pia", 2, ""), "already replied");
     assertThat(tasks("pia")).doesNotContain(Task.Kind.CHECK_FACTS);
     assertThat(tasks("rae")).contains(Task.Kind.ANSWER_COMMENTS);
+    review.advance(Duration.ofHours(1));
+    assertThat(review.mail(review.partnership))
+        .as("the reviewer is emailed while another agency has yet to reply")
+        .anyMatch(mail -> mail.items().toString().contains("There are comments on your draft"));
     long comment = report("rae").comments().get(0).entry().sequence();
     done(
         execute(

@@ -39,6 +39,7 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
     CaseTasks all = new CaseTasks(loaded.caseFile(), loaded.assessment());
     List<Task> tasks =
         all.requested().stream()
+            .filter(request -> !request.task().kind().isFollowUp()) // TaskMailRenderer words those
             .filter(request -> outboxKey(request).equals(row.about()))
             .map(RequestedTask::task)
             .filter(task -> all.isFor(task, row.person()))
