@@ -49,6 +49,7 @@ final class CaseDiary {
   private final TalliedReview tallied;
   private final Map<Long, LocalDate> acts = new HashMap<>();
   private final LateDeadlines late = new LateDeadlines();
+  private final TalliedExceptions exceptions = new TalliedExceptions();
   private final Set<String> chosen = new HashSet<>();
   private List<StepStatus> firstDecision = List.of();
   private List<StepStatus> firstSending = List.of();
@@ -72,6 +73,7 @@ final class CaseDiary {
 
   void note(CaseState state, LocalDate today) {
     state.file().journal().stream().forEach(entry -> acts.putIfAbsent(entry.sequence(), today));
+    exceptions.watch(state);
     ReviewStatus review = asLed(state);
     Optional<ReviewOutcome> outcome = ReviewOutcome.of(review);
     // What was sent to an outside body stands, unless its entry is withdrawn.
@@ -146,6 +148,10 @@ final class CaseDiary {
     chosen.clear();
     tallied.answers.values().forEach(answer -> chosen.add(answer.id()));
     review.steps().forEach(status -> status.outcome().ifPresent(chosen::add));
+  }
+
+  TalliedExceptions exceptions() {
+    return exceptions;
   }
 
   boolean chose(String option) {

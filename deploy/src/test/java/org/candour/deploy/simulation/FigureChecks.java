@@ -71,9 +71,12 @@ final class FigureChecks {
     new BoardChecks(world, reading(manager, ReportPeriod.yearTo(world.clock().today())))
         .lastTwelveMonths();
     ReviewSummaries summaries = world.read(request -> new ReviewSummaryQuery(request).read());
+    new ExceptionChecks(world, reading(manager, ReportPeriod.yearTo(world.clock().today())))
+        .cases(summaries);
     for (int months : List.of(ReportPeriod.QUARTER, ReportPeriod.YEAR)) {
       for (ReportPeriod period : periods(months, since.minusYears(1))) {
         Figures figures = Figures.of(world.framework(), summaries, period);
+        new ExceptionChecks(world, reading(manager, period)).counted(figures);
         for (Measure measure : Measure.values()) {
           List<String> rows =
               figures.rows(measure).stream().map(row -> row.review().reference()).sorted().toList();

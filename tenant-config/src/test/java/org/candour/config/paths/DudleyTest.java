@@ -24,6 +24,7 @@ import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,6 +103,30 @@ class DudleyTest {
     assertEquals(before.decision(), after.decision());
     assertThat(after.conduct().orElseThrow().daysOf(ReviewFigures.Concern.LATE))
         .doesNotContain(LocalDate.of(2026, 3, 21));
+  }
+
+  @Test
+  void the_national_panels_disagreement_is_an_exception_that_outlasts_the_new_decision() {
+    sendReport();
+    assertThat(disagreements()).isEmpty();
+    path.on("2026-04-07").does(path.answers("national-panel", "does-not-endorse", Map.of()));
+    assertThat(disagreements()).singleElement().matches(ExceptionItem::isOwed);
+
+    decide("2026-04-14", "cspr");
+
+    assertThat(disagreements())
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.detail()).isEqualTo(ExceptionItem.Detail.PANEL_DISAGREED);
+              assertThat(item.namedFrom()).contains(LocalDate.of(2026, 4, 14));
+            });
+  }
+
+  private List<ExceptionItem> disagreements() {
+    return summary().reviews().get(0).exceptions().items().stream()
+        .filter(item -> item.kind() == ExceptionItem.Kind.DISAGREEMENT)
+        .toList();
   }
 
   @Test

@@ -103,7 +103,7 @@ final class MiltonKeynesChildFixture {
     return path.on("2026-03-17").does(decision(path));
   }
 
-  private static CaseDriver begun(CaseDriver path, String... agencies) {
+  static CaseDriver begun(CaseDriver path, String... agencies) {
     path.by("mk-together-team");
     return path.does(path.done("threshold-agreement", "strategy-meeting"))
         .does(path.done("referral-form"))

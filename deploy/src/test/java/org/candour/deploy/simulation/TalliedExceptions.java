@@ -1,0 +1,122 @@
+package org.candour.deploy.simulation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.summary.ExceptionItem.Detail;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Counts what went wrong in a case by watching it, act by act. It reads only the entries and the
+ * due dates that were shown while work was owed.
+ */
+final class TalliedExceptions {
+  private record Return(String review, String step, String agency) {}
+
+  private final Set<Return> askedInTime = new HashSet<>();
+  private final Map<Return, Instant> owed = new HashMap<>();
+  private final Set<Return> late = new HashSet<>();
+  private final List<CaseState> states = new ArrayList<>();
+  private boolean sawNationalLimitPass;
+
+  /** Call it after each act. */
+  void watch(CaseState state) {
+    states.add(state);
+    owed.forEach(
+        (asked, due) -> {
+          if (!state.now().isBefore(due)) {
+            late.add(asked);
+          }
+        });
+    owed.clear();
+    for (AgencyReturn each : AgencyReturn.in(state.assessment())) {
+      Return asked = new Return(each.review().review(), each.duty().id(), each.agency());
+      each.deadline()
+          .filter(due -> each.status().isOwed() && each.review().type().asksForReturn(each.duty()))
+          .flatMap(StepDeadline::dueBefore)
+          .ifPresent(
+              due -> {
+                if (state.now().isBefore(due)) {
+                  askedInTime.add(asked);
+                }
+                if (askedInTime.contains(asked)) {
+                  owed.put(asked, due);
+                }
+              });
+    }
+    sawNationalLimitPass |=
+        state
+            .assessment()
+            .steps()
+            .flatMap(StepStatus::occurrences)
+            .flatMap(step -> step.due().stream())
+            .anyMatch(
+                due ->
+                    due.rule().national()
+                        && (due.wasLate() || due.state() == StepDeadline.State.OVERDUE));
+  }
+
+  /** Returns the states since the last call, after the last of those before. */
+  List<CaseState> takeStates() {
+    List<CaseState> taken = List.copyOf(states);
+    states.subList(0, Math.max(0, states.size() - 1)).clear();
+    return taken;
+  }
+
+  /** Returns how many exceptions of some details the case has, where watching it can tell. */
+  Map<Set<Detail>, Long> count(CaseState state) {
+    watch(state);
+    List<KnownEntry> acts = state.file().journal().active().toList();
+    Map<Set<Detail>, Long> counts = new HashMap<>();
+    if (acts.stream()
+        .noneMatch(act -> act.isOutside() || act.event() instanceof CorrectionEvent.Corrected)) {
+      counts.put(Set.of(Detail.RETURN_LATE, Detail.RETURN_NOT_SENT), (long) late.size());
+    }
+    if (!sawNationalLimitPass) {
+      counts.put(Set.of(Detail.NATIONAL_LIMIT_MISSED), 0L);
+    }
+    if (acts.stream().noneMatch(act -> act.event() instanceof ProgressEvent.DeadlineExtended)) {
+      counts.put(Set.of(Detail.FIRST_LIMIT_EXTENDED, Detail.NATIONAL_LIMIT_EXTENDED), 0L);
+    }
+    counts.put(
+        Set.of(
+            Detail.OVERRIDE_AT_DECISION,
+            Detail.OVERRIDE_ELSEWHERE,
+            Detail.AGAINST_CRITERIA,
+            Detail.INQUORATE),
+        acts.stream()
+            .filter(act -> !(act.event() instanceof ReviewEvent.CaseVoided))
+            .flatMap(
+                act ->
+                    act.entry().verdict().marks().stream()
+                        .filter(
+                            flag ->
+                                flag.kind() == EntryFlag.Kind.OVERRIDDEN
+                                    || DecisionOptions.isAgainstPolicy(flag))
+                        .map(DecisionOptions::isAgainstPolicy)
+                        .distinct())
+            .count());
+    counts.put(
+        Set.of(Detail.MEMBER_DISSENT),
+        acts.stream()
+            .filter(act -> act.event() instanceof DecisionEvent.DisagreementRaised)
+            .map(act -> ReviewStepKey.from(act.event()))
+            .distinct()
+            .count());
+    return counts;
+  }
+}

@@ -1,0 +1,310 @@
+package org.candour.config.paths;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.reporting.exceptions.CaseExceptions;
+import org.candour.application.reporting.exceptions.ExceptionLine;
+import org.candour.config.PolicyFixtures;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.ExceptionItem;
+import org.candour.engine.summary.ExceptionItem.Detail;
+import org.candour.engine.summary.ExceptionItem.Kind;
+import org.candour.engine.summary.ReviewExceptions;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A review's exceptions")
+class ExceptionsTest {
+  private static final String POLICY =
+      PolicyFixtures.HEADER
+          + """
+          national rules: [NA-01]
+          tags: { business-unit: the business unit }
+          agencies: { police: { name: Police }, hospital: { name: Hospital } }
+          posts: { manager: { name: Manager, is: business-unit } }
+          reviews:
+            local:
+              name: Local review
+              concept: local review
+              rule: NS-01
+              says: Cases are reviewed.
+              cites: Handbook
+              level: remind
+              referral: { rule: NS-01 }
+              steps:
+                returns: { duty: Returns, who: each involved agency, rule: NS-01, answers: { given: Given }, within: 2 weeks, of: referral, needed until: decide }
+                notify: { duty: Notify, who: manager, rule: NA-01, says: Notify in a week., cites: Handbook, level: remind, within: 1 week, of: referral }
+                file: { duty: File, who: manager, rule: NS-01, within: 1 week, of: referral }
+                decide:
+                  decision: What next
+                  who: manager
+                  rule: NS-01
+                  within: 4 weeks
+                  of: referral
+                  extension: { by: manager, rule: NS-01 }
+                  options: { none: No review, stop: { name: Stop, closes: yes }, defer: { name: Defer, reopens: returns } }
+                  if they disagree: not set
+          """;
+  private static final Framework FRAMEWORK = PolicyFixtures.parse(POLICY);
+
+  /**
+   * Referred on 2 March: the notice is due on the 9th, returns the 16th and a decision the 30th.
+   */
+  private final CaseDriver driver =
+      CaseDriver.of(FRAMEWORK)
+          .post("manager")
+          .by("manager")
+          .refers("local", "police", Map.of(), Map.of());
+
+  private static ReviewSummary summary(CaseDriver driver) {
+    return new CaseSummariser(driver.caseFile(), driver.assessment())
+        .summarise("case")
+        .reviews()
+        .get(0)
+        .asAt(LondonTime.dayOf(driver.now()))
+        .orElseThrow();
+  }
+
+  private static List<ExceptionItem> items(CaseDriver driver) {
+    return summary(driver).exceptions().items();
+  }
+
+  private List<String> words() {
+    return CaseExceptions.of(summary(driver), FRAMEWORK).lines().stream()
+        .map(
+            line ->
+                String.join(
+                    " | ", line.title(), line.note(), line.owner(), line.when(), line.dates()))
+        .toList();
+  }
+
+  private CaseDriver notified() {
+    return driver.does(driver.done("notify"));
+  }
+
+  private void decide(String day, String option) {
+    driver.on(day).does(driver.decides("decide", option, Map.of()));
+  }
+
+  private void returned(String day) {
+    driver
+        .on(day)
+        .reporting(day)
+        .does(driver.returned("returns", "hospital", "given"))
+        .by("manager");
+  }
+
+  private void give(String day, String due) {
+    driver
+        .on(day)
+        .because("Invented.")
+        .does(
+            new AgencyEvent.AgenciesAsked(
+                CaseDriver.REVIEW,
+                "returns",
+                Set.of("hospital"),
+                Optional.of(LocalDate.parse(due)),
+                false,
+                Map.of()));
+  }
+
+  @Test
+  void a_punctual_review_has_none_even_if_it_misses_a_local_deadline() {
+    notified().does(driver.agencies("hospital"));
+    returned("2026-03-16");
+    decide("2026-03-30", "none");
+    driver.on("2026-06-01").does(driver.done("file"));
+
+    ReviewExceptions found = summary(driver).exceptions();
+    assertThat(found.items()).isEmpty();
+    assertThat(found.measured()).containsExactlyInAnyOrder(Kind.values());
+    assertThat(found.timelyReturns()).hasSize(1);
+    assertThat(found.limits())
+        .extracting(ReviewExceptions.Limit::name)
+        .containsExactly("Notify", "What next");
+  }
+
+  @Test
+  void a_missed_limit_is_owed_and_then_lasts_and_is_new_from_the_day_it_was_recorded() {
+    driver.on("2026-03-10");
+    assertThat(items(driver)).singleElement().matches(ExceptionItem::isOwed);
+    assertThat(summary(driver).exceptions().lastNamed()).isEmpty();
+
+    driver.on("2026-03-20").reporting("2026-03-12").does(driver.done("notify"));
+
+    assertThat(words())
+        .containsExactly(
+            "Time limit missed | Notify | Manager | 3 days late | Due 9 March 2026, done 12 March 2026");
+    assertThat(items(driver).get(0).arose()).isEqualTo("2026-03-10");
+    assertThat(summary(driver).exceptions().lastNamed()).contains(LocalDate.of(2026, 3, 20));
+  }
+
+  @Test
+  void the_first_limit_is_missed_once_however_often_the_decision_is_deferred() {
+    notified();
+    decide("2026-04-06", "defer");
+    decide("2026-04-13", "defer");
+    decide("2026-04-20", "none");
+
+    assertThat(items(driver))
+        .extracting(ExceptionItem::detail)
+        .containsExactly(Detail.FIRST_LIMIT_MISSED);
+  }
+
+  @Test
+  void overdue_work_is_still_missed_when_an_outcome_closes_the_review() {
+    decide("2026-03-20", "stop");
+
+    assertThat(words())
+        .containsExactly("Time limit missed | Notify | Manager | Not done | Due 9 March 2026");
+  }
+
+  @Test
+  void an_extension_is_an_exception_although_the_review_is_on_time() {
+    notified()
+        .on("2026-03-25")
+        .does(
+            new ProgressEvent.DeadlineExtended(
+                CaseDriver.REVIEW,
+                "decide",
+                "NS-01",
+                LocalDate.of(2026, 4, 30),
+                Map.of("reason", CaseDriver.text("Invented."))));
+    decide("2026-04-20", "none");
+
+    assertThat(words())
+        .containsExactly(
+            "Time limit extended, then met | What next | Manager | Done 20 April 2026 | First due 30 March 2026");
+    assertThat(summary(driver).limitMetOn()).isPresent();
+  }
+
+  @Test
+  void a_late_return_outlasts_its_arrival_and_a_move_to_a_longer_limit_but_is_never_named() {
+    notified().does(driver.agencies("hospital"));
+    driver.on("2026-03-17");
+    assertThat(items(driver)).singleElement().matches(ExceptionItem::isOwed);
+
+    returned("2026-03-18");
+    driver
+        .because("A longer limit.")
+        .movesTo(PolicyFixtures.parse(POLICY.replace("2 weeks", "3 weeks")));
+
+    assertThat(words())
+        .containsExactly(
+            "Return late | Returns | Hospital | 2 days late | Due 16 March 2026, done 18 March 2026");
+    assertThat(summary(driver).exceptions().lastNamed()).isEmpty();
+  }
+
+  @Test
+  void a_return_that_the_decision_overtook_after_its_date_was_never_sent() {
+    notified().does(driver.agencies("hospital"));
+    decide("2026-03-20", "none");
+
+    assertThat(items(driver))
+        .extracting(ExceptionItem::detail)
+        .containsExactly(Detail.RETURN_NOT_SENT);
+  }
+
+  @Test
+  void a_return_that_was_requested_after_its_date_is_not_late() {
+    notified().on("2026-03-17").does(driver.agencies("hospital"));
+    assertThat(items(driver)).isEmpty();
+
+    returned("2026-03-19");
+    assertThat(items(driver)).isEmpty();
+  }
+
+  @Test
+  void more_time_for_a_return_clears_it_if_it_is_given_in_time() {
+    notified().does(driver.agencies("hospital"));
+    give("2026-03-16", "2026-03-25");
+    returned("2026-03-24");
+
+    assertThat(items(driver)).isEmpty();
+  }
+
+  @Test
+  void more_time_for_a_return_that_is_already_late_does_not_clear_it() {
+    notified().does(driver.agencies("hospital"));
+    give("2026-03-17", "2026-03-25");
+    returned("2026-03-24");
+
+    assertThat(items(driver)).extracting(ExceptionItem::detail).containsExactly(Detail.RETURN_LATE);
+  }
+
+  @Test
+  void a_policy_without_returns_or_extensions_does_not_measure_them() {
+    CaseDriver other =
+        CaseDriver.of(
+                PolicyFixtures.parse(
+                    POLICY.replaceAll("(?m)^ *(returns|extension):.*\n|, defer: \\{[^}]*}", "")))
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+
+    assertThat(summary(other).exceptions().measured())
+        .containsExactlyInAnyOrder(Kind.LIMIT_MISSED, Kind.DEPARTURE, Kind.DISAGREEMENT);
+  }
+
+  @Test
+  void a_late_notification_of_the_case_itself_outlasts_its_sending() {
+    CaseDriver mk = MiltonKeynesChildFixture.decided();
+    ExceptionItem owed =
+        items(mk).stream()
+            .filter(item -> item.kind() == Kind.LIMIT_MISSED)
+            .findFirst()
+            .orElseThrow();
+    assertThat(owed.isOwed()).isTrue();
+
+    mk.on("2026-03-18")
+        .by("social-worker")
+        .does(
+            new ProgressEvent.StepDone(
+                ReviewType.OF_CASE, owed.step(), Optional.empty(), Optional.empty(), Map.of()));
+
+    assertThat(items(mk))
+        .filteredOn(item -> item.kind() == Kind.LIMIT_MISSED)
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.detail()).isEqualTo(Detail.NATIONAL_LIMIT_MISSED);
+              assertThat(item.namedFrom()).contains(LocalDate.of(2026, 3, 18));
+            });
+  }
+
+  @Test
+  void a_decision_without_a_recommended_partner_stands_and_is_not_called_inquorate() {
+    assertThat(items(MiltonKeynesChildFixture.decided()))
+        .noneMatch(item -> item.kind() == Kind.DEPARTURE);
+    CaseDriver mk =
+        MiltonKeynesChildFixture.begun(MiltonKeynesChildFixture.referred(), "tvp", "mkuh")
+            .on("2026-03-17");
+    String meeting = mk.meeting("lcrp", "recommendation", "director-children", "icb-chief-nurse");
+
+    mk.does(
+        mk.decides(
+            "lcrp",
+            meeting,
+            "recommendation",
+            "lcspr",
+            MiltonKeynesChildFixture.DECISION,
+            Arrays.copyOf(MiltonKeynesChildFixture.ayes(), 2)));
+
+    assertThat(items(mk))
+        .filteredOn(item -> item.kind() == Kind.DEPARTURE)
+        .map(item -> ExceptionLine.of(item, FRAMEWORK).title())
+        .containsExactly("Decided without the police");
+  }
+}
