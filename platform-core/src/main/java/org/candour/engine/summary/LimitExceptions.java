@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -36,6 +37,13 @@ import org.candour.engine.summary.ExceptionItem.Timing;
 final class LimitExceptions {
 
   private static final String FIRST_LIMIT = "First time limit";
+
+  /** Of the steps that share a limit, the one that answers for it is the last to be done. */
+  private static final Comparator<Counted> WORST_FIRST =
+      Comparator.comparing((Counted limit) -> limit.missed().isEmpty())
+          .thenComparing(
+              limit -> limit.settlement().map(Settlement::day).orElse(LocalDate.MAX),
+              Comparator.reverseOrder());
 
   private final ReviewWork work;
   private final ReviewSummary summary;
@@ -87,13 +95,6 @@ final class LimitExceptions {
               }
             });
   }
-
-  /** Of the steps that share a limit, the one that answers for it is the last to be done. */
-  private static final Comparator<Counted> WORST_FIRST =
-      Comparator.comparing((Counted limit) -> limit.missed().isEmpty())
-          .thenComparing(
-              limit -> limit.settlement().map(Settlement::day).orElse(LocalDate.MAX),
-              Comparator.reverseOrder());
 
   private static List<?> sharedBy(StepDeadline due) {
     return List.of(due.rule().id(), due.extendedFrom().or(due::day));
@@ -160,7 +161,7 @@ final class LimitExceptions {
         for (TimeLimit limit : step.limits()) {
           if (!limit.target()
               && limit.shape().hasDeadline()
-              && (first.contains(step) || limit.rule().national())) {
+              && (first.contains(step) || (limit.rule().national() && !isDatedByItem(step)))) {
             kinds.add(Kind.LIMIT_MISSED);
             limit.extension().ifPresent(any -> kinds.add(Kind.LIMIT_EXTENDED));
           }
@@ -214,7 +215,7 @@ final class LimitExceptions {
             binds(due)
                 && due.rule().national()
                 && ReviewWork.step(pathway, due.step())
-                    .filter(pathway.type()::asksForReturn)
+                    .filter(step -> pathway.type().asksForReturn(step) || isDatedByItem(step))
                     .isEmpty();
     boolean released = summary.route().passedOn().isPresent();
     boolean mayBeDropped =
@@ -227,6 +228,14 @@ final class LimitExceptions {
         mayBeDropped
             ? work.overdueAtClosing(pathway).filter(counts).map(due -> national(due, true))
             : Stream.empty());
+  }
+
+  /** The dates of actions and promises are not the review's time limits. */
+  private static boolean isDatedByItem(Step step) {
+    StepItems items = step.items();
+    return items.concernsEachAction()
+        || items.reportsOnActions()
+        || items.isFor(StepItems.ForEach.PROMISE);
   }
 
   private Counted national(StepDeadline due, boolean released) {

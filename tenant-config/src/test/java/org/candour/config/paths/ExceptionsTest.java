@@ -14,7 +14,10 @@ import org.candour.config.PolicyFixtures;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ExceptionItem;
@@ -282,6 +285,50 @@ class ExceptionsTest {
               assertThat(item.detail()).isEqualTo(Detail.NATIONAL_LIMIT_MISSED);
               assertThat(item.namedFrom()).contains(LocalDate.of(2026, 3, 18));
             });
+  }
+
+  @Test
+  void an_auditors_challenge_is_owed_until_it_is_answered_and_then_named_with_the_answer() {
+    CaseDriver mk = audited("disagree");
+    mk.does(
+        new ScrutinyEvent.DecisionChallenged(
+            CaseDriver.REVIEW,
+            "recommendation",
+            Optional.of("AUDIT-1"),
+            Map.of("text", CaseDriver.text("Invented."))));
+    assertThat(disagreements(mk)).singleElement().matches(ExceptionItem::isOwed);
+
+    MiltonKeynesChildFixture.answerChallenge(mk.on("2026-03-20"));
+
+    assertThat(disagreements(mk))
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.detail()).isEqualTo(Detail.SCRUTINEER_CHALLENGE);
+              assertThat(item.namedFrom()).contains(LocalDate.of(2026, 3, 20));
+              assertThat(ExceptionLine.of(item, FRAMEWORK).note())
+                  .isEqualTo("Answer: the decision stands");
+            });
+  }
+
+  @Test
+  void a_stored_disagree_is_counted_but_never_named_and_partly_agree_is_neither() {
+    assertThat(disagreements(audited("disagree")))
+        .singleElement()
+        .matches(item -> item.detail() == Detail.AUDIT_VERDICT && item.namedFrom().isEmpty());
+    assertThat(disagreements(audited("partly"))).isEmpty();
+  }
+
+  private static CaseDriver audited(String verdict) {
+    return MiltonKeynesChildFixture.decided()
+        .by("safeguarding-scrutineer")
+        .does(
+            new ScrutinyAuditEvent.WorksheetFiled(
+                "AUDIT-1", Map.of(ScrutinyRules.VERDICT_ID, CaseDriver.choice(verdict))));
+  }
+
+  private static List<ExceptionItem> disagreements(CaseDriver driver) {
+    return items(driver).stream().filter(item -> item.kind() == Kind.DISAGREEMENT).toList();
   }
 
   @Test
