@@ -96,7 +96,7 @@ class ExceptionsForTheBoardTest {
 
   private static <T> T read(PanelFixture panel, Function<RequestContext, T> query) {
     return new QueryRunner(panel.db().store(), TestStore.newCache(), panel::now)
-        .read(panel.user("manager"), query::apply)
+        .read(panel.user("manager"), query)
         .orElseThrow();
   }
 
