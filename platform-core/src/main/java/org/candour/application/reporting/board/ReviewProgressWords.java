@@ -108,7 +108,7 @@ record ReviewProgressWords(
     return task.timing().from().map(LondonTime::dayOf).filter(arose::isBefore).orElse(arose);
   }
 
-  /** Such as "for the Review Group to commission a reviewer." Empty if it is not an instruction. */
+  /** Such as "for the partners to commission a reviewer." Empty if it is not an instruction. */
   Optional<String> forOwner(Task task) {
     if (task.kind().isForAgency()) {
       return Optional.of(forAgencies(task));
