@@ -3152,7 +3152,7 @@ components:
           required: [do, review, text]
           properties:
             do: { type: string, enum: [record-panel-disagreement] }
-            review: { type: string }
+            review: { type: string, maxLength: 200 }
             text: { type: string, maxLength: 20000 }
     AnswerChallenge:
       description: Answers a challenge. For its subject's authors, the decision makers and the business unit. To a disagreement, it says that the decision stands.

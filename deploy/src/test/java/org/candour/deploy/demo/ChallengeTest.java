@@ -154,7 +154,7 @@ class ChallengeTest {
                     Map.of("challenge", new Value.Text("Why no review?"))),
                 NOW.reportedAt(new AtInstant(view(UNIT).assessment().about()))));
 
-    assertThat(new ChallengeCard(open().get(0), false, view(UNIT).names()).from())
+    assertThat(new ChallengeCard(open().get(0), false, false, view(UNIT).names()).from())
         .startsWith("the scrutineer, recorded by Grace Adeyemi");
 
     assertThat(open()).extracting(Challenge::text).containsExactly("Why no review?");

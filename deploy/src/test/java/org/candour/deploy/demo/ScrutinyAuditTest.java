@@ -419,12 +419,12 @@ class ScrutinyAuditTest {
         .containsExactly(
             List.of("Referrals received", "10 June 2023 to 10 June 2026"),
             List.of("Type of review", "Rapid review"),
-            List.of(
-                "Decision challenged in " + drawn.get(2),
-                "The Local Case Review Panel must answer"),
             List.of("Cases in which the auditor had taken part", tookPart + " of 3"),
             List.of("Has an earlier review found the same theme?", "No: 2. Yes: 1"),
-            List.of("Has the learning from this case been acted on?", "Yes: 3"));
+            List.of("Has the learning from this case been acted on?", "Yes: 3"),
+            List.of(
+                "Decision challenged in " + drawn.get(2),
+                "The Local Case Review Panel must answer"));
     assertThat(casework.comparisons().timeliness(GRACE)).isEmpty();
     assertThat(casework.comparisons().timeliness(IMRAN).stream().map(share -> share.figure()))
         .as("on Home")

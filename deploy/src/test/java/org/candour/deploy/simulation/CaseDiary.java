@@ -162,7 +162,7 @@ final class CaseDiary {
   private Map<Measure, List<LocalDate>> concerns(CaseState state) {
     List<ReviewStatus> chain = chain(state, state.assessment().reviews().get(0)).toList();
     boolean challenged =
-        !Challenges.in(state.file(), state.assessment()).blocking().isEmpty()
+        !Challenges.in(state.file(), state.assessment()).open().isEmpty()
             || chain.stream()
                 .flatMap(review -> review.steps().stream())
                 .anyMatch(status -> status.state() == StepStatus.State.RETURNED);

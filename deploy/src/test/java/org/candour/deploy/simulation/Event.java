@@ -19,6 +19,7 @@ enum Event {
   PROJECTIONS_MISSING(at -> at.watcher().loseProjections()),
   MORE_TIME_ASKED(at -> new Developments(at).askForMoreTime()),
   QUESTION_ASKED(QuestionWork::ask),
+  PANEL_DISAGREES(ChallengeWork::recordPanelDisagreement),
   ACTIONS_AGREED(at -> new Developments(at).agreeActions()),
   SUBJECT_ADDED(at -> new Developments(at).addSubject()),
   SUBJECT_DIES(at -> new Developments(at).recordDeath()),

@@ -71,6 +71,7 @@ class ListAccessTest {
               List.of(
                   Event.MORE_TIME_ASKED,
                   Event.QUESTION_ASKED,
+                  Event.PANEL_DISAGREES,
                   Event.CONTACT_CONFLICTED,
                   Event.DUTY_WITHDRAWN,
                   Event.FACT_CORRECTED,

@@ -18,6 +18,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
@@ -140,7 +141,11 @@ final class PastStays implements Observer {
    * A decision may withdraw earlier work, which is then owed again or stops, or replace an outcome.
    */
   private static boolean isSentBack(CaseState state, Completion done, List<JournalEvent> since) {
-    return since.stream().anyMatch(DecisionEvent.class::isInstance)
+    return since.stream()
+            .anyMatch(
+                event ->
+                    event instanceof DecisionEvent
+                        || event instanceof ScrutinyEvent.DecisionReopened)
         && status(state, done)
             .filter(
                 status ->

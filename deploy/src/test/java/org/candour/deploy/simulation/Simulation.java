@@ -281,6 +281,7 @@ final class Simulation {
     List<Runnable> choices = new ArrayList<>();
     for (Task task : state.current()) {
       if (!isIgnored(played, task)
+          && !isLeftUntilLast(state, task)
           && !played.putOff.getOrDefault(task.code(), Instant.MIN).isAfter(state.now())) {
         state
             .owners(task, world.dice().shuffled(world.cast().everyone()))
@@ -314,6 +315,14 @@ final class Simulation {
         return;
       }
     }
+  }
+
+  /**
+   * People finish all other work before they answer a disagreement, to show that it blocks none.
+   */
+  private static boolean isLeftUntilLast(CaseState state, Task task) {
+    return task.answersDisagreement()
+        && !state.tasks().stream().allMatch(Task::answersDisagreement);
   }
 
   private boolean isIgnored(LiveCase played, Task task) {

@@ -15,7 +15,6 @@ import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.PlanProposals;
-import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.tasks.PlanTasks;
 import org.candour.engine.tasks.ProtectionTask;
 import org.candour.engine.tasks.Task;
@@ -28,7 +27,8 @@ final class TaskPages {
   static String perform(Visit visit) {
     // A page shows any challenge that its work has to wait for.
     if (visit.task().kind() != Task.Kind.ANSWER_CHALLENGE
-        && visit.view().challenges().stream().anyMatch(VisibleChallenge::canAnswer)) {
+        && visit.view().challenges().stream()
+            .anyMatch(shown -> shown.canAnswer() && !shown.challenge().isDisagreement())) {
       new ChallengeWork(visit).answer();
       return perform(visit.reloaded());
     }

@@ -79,7 +79,11 @@ final class UnfoldingCase {
               "they are the story itself",
               List.of(Event.SUBJECT_ADDED, Event.SUBJECT_DIES, Event.REVIEW_OPENED),
               "they would make the story a different one",
-              List.of(Event.FACT_CORRECTED, Event.NAME_CORRECTED, Event.DUTY_WITHDRAWN)));
+              List.of(
+                  Event.FACT_CORRECTED,
+                  Event.NAME_CORRECTED,
+                  Event.DUTY_WITHDRAWN,
+                  Event.PANEL_DISAGREES)));
 
   enum Arrival {
     SCHOOL_REFERS,

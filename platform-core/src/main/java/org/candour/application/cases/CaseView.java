@@ -35,6 +35,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.challenges.PanelView;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.SeenSubjects;
@@ -217,6 +218,13 @@ public record CaseView(
 
   public List<VisibleChallenge> challenges() {
     return permissions.challenges();
+  }
+
+  /** Returns the reviews in which the reader can record that the national Panel disagrees. */
+  public List<ReviewStatus> openToPanelDisagreement() {
+    return caller.inBusinessUnit() && !caller.closed() && !isLimited()
+        ? PanelView.recordable(Journal.of(history), frameworks, assessment)
+        : List.of();
   }
 
   public AccessManagement accessManagement() {

@@ -34,6 +34,15 @@ public sealed interface ScrutinyAuditEvent extends JournalEvent {
   String LABEL = "label";
   String RESULT = "result";
 
+  /**
+   * The answer key for the cases that a report challenges: rows with a {@link #POSITION} and, as
+   * their {@link #RESULT}, who must answer.
+   */
+  String CHALLENGED = "scrutiny-challenged";
+
+  /** A case's position in the sample, which holds its reference. */
+  String POSITION = "position";
+
   /** The answer key for what a diary entry is about. */
   String SUBJECT = "diary-subject";
 

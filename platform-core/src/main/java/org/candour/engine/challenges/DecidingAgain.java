@@ -11,6 +11,7 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -70,13 +71,17 @@ public record DecidingAgain(Journal journal, Assessment assessment) {
             && decisions.stream().anyMatch(decision -> decision.id().equals(endorsement.of())))) {
       return false;
     }
-    return decisions.stream()
-        .filter(decision -> type.precedes(decision.id(), step.id()))
-        .anyMatch(
-            decision ->
-                decision.options().stream()
-                    .filter(option -> !option.goesBack())
-                    .filter(option -> StepGraph.follows(type, step, decision, option.id()))
-                    .allMatch(DecisionOption::holdsReview));
+    return type.steps().stream()
+        .filter(earlier -> earlier.equals(step) || type.precedes(earlier.id(), step.id()))
+        .flatMap(StepGraph::neededLinks)
+        .anyMatch(link -> decisions.stream().anyMatch(decision -> needsFullReview(link, decision)));
+  }
+
+  private static boolean needsFullReview(After link, Step.Decision decision) {
+    return link.step().equals(decision.id())
+        && !link.outcomes().isEmpty()
+        && link.outcomes().stream()
+            .flatMap(id -> decision.option(id).stream())
+            .allMatch(DecisionOption::holdsReview);
   }
 }

@@ -13,7 +13,6 @@ import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -28,16 +27,13 @@ import org.candour.engine.validation.KnownEntry;
  */
 public record PanelView(Journal journal, FrameworkHistory frameworks, ReviewStatus review) {
   /** Returns the reviews whose decision the business unit can now record a disagreement with. */
-  public static List<ReviewStatus> recordable(CaseFile caseFile, Assessment assessment) {
-    if (assessment.mistake().isPresent() || RetentionStatus.ended(caseFile.journal()).isPresent()) {
+  public static List<ReviewStatus> recordable(
+      Journal journal, FrameworkHistory frameworks, Assessment assessment) {
+    if (assessment.mistake().isPresent() || RetentionStatus.ended(journal).isPresent()) {
       return List.of();
     }
     return assessment.reviews().stream()
-        .filter(
-            review ->
-                new PanelView(caseFile.journal(), caseFile.frameworks(), review)
-                    .refusal()
-                    .isEmpty())
+        .filter(review -> new PanelView(journal, frameworks, review).refusal().isEmpty())
         .toList();
   }
 
@@ -58,7 +54,7 @@ public record PanelView(Journal journal, FrameworkHistory frameworks, ReviewStat
               "The national Panel’s disagreement with this decision is already recorded."));
     }
     return review.steps().stream()
-        .filter(this::recordsView)
+        .filter(PanelView::recordsView)
         .findFirst()
         .map(
             status ->
@@ -135,20 +131,13 @@ public record PanelView(Journal journal, FrameworkHistory frameworks, ReviewStat
                     && !notices.includes(status.step().id()));
   }
 
-  /** A duty that was done before its question had this meaning has recorded no view. */
-  private boolean recordsView(StepStatus status) {
+  /** A duty is done only once, so it cannot record a disagreement that follows another response. */
+  private static boolean recordsView(StepStatus status) {
     Step step = status.step();
-    if (status.state() == StepStatus.State.NOT_ASKED) {
-      return false;
-    }
     if (step instanceof Step.Endorsement) {
-      return step.owner().isNationalPanel();
+      return step.owner().isNationalPanel() && status.state() != StepStatus.State.NOT_ASKED;
     }
-    return step.questions().stream().anyMatch(question -> asksView(question.field()))
-        && status
-            .sequence()
-            .flatMap(journal::find)
-            .map(entry -> questionsIn(entry, frameworks).findAny().isPresent())
-            .orElse(true);
+    return !status.isDone()
+        && step.questions().stream().anyMatch(question -> asksView(question.field()));
   }
 }

@@ -52,7 +52,7 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
   private static Task task(Challenge challenge, Optional<TaskOwner> owner, String name) {
     return new Task(
         challenge.target().map(target -> target.review().review()).orElse(ReviewType.OF_CASE),
-        "challenge " + challenge.sequence(),
+        (challenge.isDisagreement() ? Task.DISAGREEMENT : "challenge ") + challenge.sequence(),
         Task.Kind.ANSWER_CHALLENGE,
         owner.orElse(TaskOwner.BUSINESS_UNIT),
         name,

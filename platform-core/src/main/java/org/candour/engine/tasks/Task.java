@@ -23,6 +23,9 @@ public record Task(
 
   private static final Duration SOON = Duration.ofDays(7);
 
+  /** The start of the step of a task to answer a disagreement. No real step has such an id. */
+  static final String DISAGREEMENT = "disagreement ";
+
   /** What a task involves, which decides the page where it is done. */
   public enum Kind {
     /** Any other duty. */
@@ -170,6 +173,11 @@ public record Task(
   /** Returns the key that identifies it within its case. Queued emails store it. */
   public String code() {
     return review + "/" + step + "/" + owner.code();
+  }
+
+  /** Whether it is to answer an auditor or the national Panel, which nothing else prompts. */
+  public boolean answersDisagreement() {
+    return kind == Kind.ANSWER_CHALLENGE && step.startsWith(DISAGREEMENT);
   }
 
   public Optional<Instant> dueBefore() {

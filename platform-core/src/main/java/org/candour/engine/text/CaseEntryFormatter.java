@@ -302,6 +302,12 @@ public record CaseEntryFormatter(
               FrameworkNames.builtInLabel(id),
               textPart(ScrutinyAuditEvent.LABEL, "Measure"),
               textPart(ScrutinyAuditEvent.RESULT, "Result"));
+      case ScrutinyAuditEvent.CHALLENGED ->
+          AuditFields.group(
+              id,
+              FrameworkNames.builtInLabel(id),
+              textPart(ScrutinyAuditEvent.POSITION, "Position in the sample"),
+              textPart(ScrutinyAuditEvent.RESULT, "Who answers"));
       case ReportFiguresFrozen.TABLES ->
           AuditFields.group(
               id, FrameworkNames.builtInLabel(id), textPart(ReportFiguresFrozen.TITLE, "Title"));

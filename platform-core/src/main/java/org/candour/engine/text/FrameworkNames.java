@@ -139,6 +139,7 @@ public final class FrameworkNames {
       case ScrutinyAuditEvent.FINDINGS -> "Findings";
       case ScrutinyAuditEvent.CONCLUSIONS -> "Conclusions";
       case ScrutinyAuditEvent.TOTALS -> "Results";
+      case ScrutinyAuditEvent.CHALLENGED -> "Decisions challenged";
       case ScrutinyAuditEvent.SUBJECT -> "Subject";
       case ScrutinyAuditEvent.NOTES -> "Notes";
       case ScrutinyRules.VERDICT_ID -> ScrutinyRules.VERDICT.label();

@@ -8,6 +8,7 @@ import org.candour.application.cases.links.LinkedCase;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.web.common.OptionCard;
+import org.candour.web.common.challenges.PanelDisagreementLink;
 
 /** View model of the Manage case tab: the administrative tasks that the user may carry out. */
 public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
@@ -36,6 +37,14 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
     view.assessment().reviews().stream()
         .filter(view::canDelay)
         .forEach(review -> options.add(delay(view, review)));
+    PanelDisagreementLink.of(view)
+        .ifPresent(
+            link ->
+                options.add(
+                    new OptionCard(
+                        link.text(),
+                        "Ask those who made the decision to answer the Panel’s reasons.",
+                        link.href())));
     if (view.accessManagement().canManage()) {
       options.add(
           new OptionCard(

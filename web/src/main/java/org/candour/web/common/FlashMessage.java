@@ -135,6 +135,9 @@ public enum FlashMessage {
   VERSION_WITHDRAWN("The version has been withdrawn and will not take effect."),
   OUTCOME_REVEALED("You can now see the outcome and open the case."),
   CHALLENGE_ANSWERED("Your answer to the challenge has been recorded."),
+  DECISION_REOPENED("Your answer has been recorded. The decision must now be made again."),
+  PANEL_DISAGREEMENT_RECORDED(
+      "The national Panel’s disagreement has been recorded. It now needs an answer."),
   AUDIT_SUBMITTED("Your report has been submitted."),
   DRAWN("The sample has been chosen and recorded."),
   CLOSED("The partnership is closed. Its people can still read it, end access and erase data."),

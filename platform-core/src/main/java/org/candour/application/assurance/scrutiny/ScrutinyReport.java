@@ -61,6 +61,7 @@ public record ScrutinyReport(
     if (audit.readsReport()) {
       return Optional.of(
           of(
+              audit,
               view,
               LetterheadService.texts(audit.request()),
               (ScrutinyAuditEvent.ScrutinyReportSubmitted) audit.submission().orElseThrow().event(),
@@ -72,6 +73,7 @@ public record ScrutinyReport(
         .map(
             work ->
                 of(
+                    audit,
                     view,
                     LetterheadService.texts(audit.request()),
                     assemble(audit, work, others),
@@ -113,11 +115,30 @@ public record ScrutinyReport(
                                 ScrutinyAuditEvent.RESULT,
                                 new Value.Text(line.text())))
                     .toList()));
+    List<Map<String, Value>> challenged =
+        audit.cases().stream()
+            .flatMap(Optional::stream)
+            .filter(sampled -> !sampled.isBlind() && sampled.challenge().isPresent())
+            .map(
+                sampled ->
+                    Map.<String, Value>of(
+                        ScrutinyAuditEvent.POSITION,
+                        new Value.Text(
+                            Integer.toString(
+                                work.sample().drawn().indexOf(sampled.row().reference()) + 1)),
+                        ScrutinyAuditEvent.RESULT,
+                        new Value.Text(
+                            Sentence.capitalise(sampled.decider().name()) + " must answer")))
+            .toList();
+    if (!challenged.isEmpty()) {
+      answers.put(ScrutinyAuditEvent.CHALLENGED, new Value.Rows(challenged));
+    }
     return new ScrutinyAuditEvent.ScrutinyReportSubmitted(
         work.sample().from(), work.sample().to(), answers);
   }
 
   private static ScrutinyReport of(
+      ScrutinyAudit audit,
       ScrutinyAuditView view,
       List<String> letterhead,
       ScrutinyAuditEvent.ScrutinyReportSubmitted report,
@@ -135,6 +156,7 @@ public record ScrutinyReport(
                           ScrutinyAudit.text(row, ScrutinyAuditEvent.LABEL),
                           ScrutinyAudit.text(row, ScrutinyAuditEvent.RESULT))));
     }
+    totals.addAll(challenged(audit, report));
     ReportText findings = text(report, ScrutinyAuditEvent.FINDINGS);
     ReportText conclusions = text(report, ScrutinyAuditEvent.CONCLUSIONS);
     return new ScrutinyReport(
@@ -156,6 +178,35 @@ public record ScrutinyReport(
         findings,
         conclusions,
         letterhead);
+  }
+
+  /** Names each case in which the report raises a challenge, and who must answer it. */
+  private static List<Section.Line> challenged(ScrutinyAudit audit, JournalEvent report) {
+    if (!(report.answers().get(ScrutinyAuditEvent.CHALLENGED) instanceof Value.Rows challenged)) {
+      return List.of();
+    }
+    List<String> drawn =
+        audit
+            .opened()
+            .journal()
+            .entries()
+            .active(ScrutinyAuditEvent.ScrutinySampleTaken.class)
+            .reduce((earlier, later) -> later)
+            .map(ScrutinyAuditEvent.ScrutinySampleTaken::drawn)
+            .orElse(List.of());
+    List<Section.Line> lines = new ArrayList<>();
+    for (int position = 1; position <= drawn.size(); position++) {
+      for (Map<String, Value> row : challenged.rows()) {
+        if (ScrutinyAudit.text(row, ScrutinyAuditEvent.POSITION)
+            .equals(Integer.toString(position))) {
+          lines.add(
+              new Section.Line(
+                  "Decision challenged in " + drawn.get(position - 1),
+                  ScrutinyAudit.text(row, ScrutinyAuditEvent.RESULT)));
+        }
+      }
+    }
+    return lines;
   }
 
   private static ReportText text(JournalEvent report, String key) {

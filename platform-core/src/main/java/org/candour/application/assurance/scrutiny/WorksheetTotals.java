@@ -104,14 +104,6 @@ record WorksheetTotals(
     addShare(lines, AGREED, done, verdict("agree"));
     addShare(lines, PARTLY_AGREED, done, verdict("partly"));
     addShare(lines, DISAGREED, done, verdict("disagree"));
-    done.stream()
-        .filter(sampled -> sampled.challenge().isPresent())
-        .forEach(
-            sampled ->
-                lines.add(
-                    new Section.Line(
-                        "Decision challenged in " + sampled.row().reference(),
-                        Sentence.capitalise(sampled.decider().name()) + " must answer")));
     others.ifPresent(
         total -> {
           lines.add(new Section.Line(OTHERS_AGREED, total.agree() + " of " + total.total()));

@@ -152,7 +152,7 @@ public record AssignmentNotifier(
    */
   public static boolean isEmailed(Task task, Instant now) {
     return task.isCurrent(now)
-        && (task.kind().isStep() || task.kind().isForAgency())
+        && (task.kind().isStep() || task.kind().isForAgency() || task.answersDisagreement())
         && task.kind() != Task.Kind.CHASE;
   }
 

@@ -115,6 +115,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
 
   private static boolean shows(VisibleCase visible, Task task) {
     return task.kind() == Task.Kind.CHECK_FACTS
+        || task.answersDisagreement()
         || QuestionTasks.questionOf(task).flatMap(visible.journal()::find).isPresent()
         || visible.assessment().step(task.review(), task.step()).isPresent();
   }

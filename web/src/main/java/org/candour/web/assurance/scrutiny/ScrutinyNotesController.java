@@ -33,17 +33,26 @@ import org.jspecify.annotations.Nullable;
 /** Shows and records a scrutineer's notes on a case and the partnership's answers. */
 @Path("p/{partnership}/cases/{reference}/scrutiny")
 public class ScrutinyNotesController extends AbstractTaskController {
+  private static final String PANEL = "national-panel";
   private static final Control<Note> KIND =
       Control.choice(
           "note", List.of(Note.values()), ScrutinyNotesPage::code, "Select the type of note");
   private static final Control<String> TEXT = text("text").required("Enter the note");
+
+  private static final Control<String> PANEL_REVIEW =
+      Control.text("review").required("Select the review");
+  private static final Control<String> PANEL_REASONS =
+      text("reason").required("Enter the national Panel’s reasons");
 
   @GET
   public Response read(@QueryParam("note") @Nullable String kind) {
     return flow(openCase()).show(FormData.empty().with(KIND.name(), kind == null ? "" : kind));
   }
 
-  /** Adds a note, or answers a challenge and returns to the page that showed it. */
+  /**
+   * Adds a note or the national Panel's disagreement, or answers a challenge and returns to the
+   * page that showed it.
+   */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response write(FormData data) {
@@ -58,11 +67,31 @@ public class ScrutinyNotesController extends AbstractTaskController {
                   .submit(
                       flow,
                       data,
-                      answered -> PageResponses.redirectTo(next, FlashMessage.CHALLENGE_ANSWERED));
+                      answered ->
+                          PageResponses.redirectTo(
+                              next,
+                              ChallengeAnswerForm.decidesAgain(data)
+                                  ? FlashMessage.DECISION_REOPENED
+                                  : FlashMessage.CHALLENGE_ANSWERED));
       // A challenge that is answered beside another form leads back to that form.
       return next.equals(CaseHeader.url(view.caller(), reference))
           ? thenNextTask(answer)
           : answer.get();
+    }
+    if (data.is("note", PANEL)) {
+      return flow.controls(PANEL_REVIEW, PANEL_REASONS)
+          .refusalAt("text", PANEL_REASONS.name())
+          .submit(
+              data,
+              options ->
+                  caseService.execute(
+                      user(),
+                      reference,
+                      new ScrutinyCommand.RecordPanelDisagreement(
+                          PANEL_REVIEW.get(data), PANEL_REASONS.get(data)),
+                      options),
+              CaseHeader.url(view.caller(), reference),
+              FlashMessage.PANEL_DISAGREEMENT_RECORDED);
     }
     Map<String, ChallengeSubject> subjects =
         new ChallengeSubjects(view.assessment())

@@ -26,6 +26,7 @@ import org.candour.web.common.Link;
  * View model of a scrutineer's notes on a case.
  *
  * @param canAddNote whether the user may add a note
+ * @param panelReviews the reviews in which the user may record that the national Panel disagrees
  */
 public record ScrutinyNotesPage(
     CaseHeader head,
@@ -34,7 +35,8 @@ public record ScrutinyNotesPage(
     List<NoteView> notes,
     boolean canAddNote,
     List<Option> kinds,
-    List<Option> subjects) {
+    List<Option> subjects,
+    List<Option> panelReviews) {
 
   /** An observation, a finding or a challenge that was withdrawn. */
   public record NoteView(
@@ -48,7 +50,10 @@ public record ScrutinyNotesPage(
         view.history().stream().flatMap(entry -> note(entry, view)).toList(),
         view.caller().scrutineer(),
         Stream.of(Note.values()).map(kind -> new Option(code(kind), label(kind))).toList(),
-        subjects(view.assessment()));
+        subjects(view.assessment()),
+        view.openToPanelDisagreement().stream()
+            .map(review -> new Option(review.review(), ReviewName.of(review)))
+            .toList());
   }
 
   static String code(Note note) {

@@ -18,6 +18,7 @@ import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.MeetingUrls;
 import org.candour.web.common.Link;
+import org.candour.web.common.challenges.PanelDisagreementLink;
 import org.candour.web.reviews.reports.ReportSummary;
 
 /**
@@ -98,6 +99,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .ifPresent(
             sequence -> links.add(Link.to("Read the reasons", HistoryItem.url(base, sequence))));
     meeting(decision, view).ifPresent(links::add);
+    PanelDisagreementLink.of(view).ifPresent(links::add);
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
   }
 

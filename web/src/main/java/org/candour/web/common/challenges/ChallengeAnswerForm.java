@@ -20,9 +20,17 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
 
   private static final String BUTTON = "answer";
 
+  /** Follows the sequence number in the value of the button that decides again. */
+  private static final String AGAIN = "-again";
+
   /** Whether the user pressed "Send answer". */
   public static boolean isSent(FormData data) {
     return !data.text(BUTTON).isEmpty();
+  }
+
+  /** Whether the user pressed "Decide again". */
+  public static boolean decidesAgain(FormData data) {
+    return data.text(BUTTON).endsWith(AGAIN);
   }
 
   /** An answer is final, so no other button sends or discards it. */
@@ -36,7 +44,7 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
   }
 
   public Response submit(FormFlow flow, FormData data, Function<CaseView, Response> next) {
-    long challenge = QuestionControls.numberOrZero(data.text(BUTTON));
+    long challenge = QuestionControls.numberOrZero(data.text(BUTTON).replace(AGAIN, ""));
     Control<String> answer =
         Control.narrative(FIELD + challenge, "Your answer").required("Enter your answer");
     return flow.controls(answer)
@@ -47,7 +55,9 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
                 cases.execute(
                     user,
                     reference,
-                    new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
+                    decidesAgain(data)
+                        ? new ScrutinyCommand.DecideAgain(challenge, answer.get(data))
+                        : new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
                     options),
             next);
   }

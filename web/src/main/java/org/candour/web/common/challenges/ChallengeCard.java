@@ -8,7 +8,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.Challenge;
 
 /** View model of a challenge, with its answer or the field for one. */
-public record ChallengeCard(Challenge challenge, boolean canAnswer, Map<String, String> names) {
+public record ChallengeCard(
+    Challenge challenge, boolean canAnswer, boolean canDecideAgain, Map<String, String> names) {
   public long sequence() {
     return challenge.sequence();
   }
@@ -18,9 +19,24 @@ public record ChallengeCard(Challenge challenge, boolean canAnswer, Map<String, 
   }
 
   public String from() {
+    if (challenge.isFromPanel()) {
+      return "the national Panel, recorded by " + describe(challenge.author());
+    }
     boolean reported =
         !challenge.isNote() && challenge.entry().entry().metadata().basis() == EntryBasis.REPORT;
     return (reported ? "the scrutineer, recorded by " : "") + describe(challenge.author());
+  }
+
+  public boolean isDisagreement() {
+    return challenge.isDisagreement();
+  }
+
+  /** Returns what the answer to a disagreement was; empty for any other challenge. */
+  public String verdict() {
+    if (!isDisagreement() || isOpen()) {
+      return "";
+    }
+    return challenge.isDecidedAgain() ? "Decide again" : "The decision stands";
   }
 
   public String raisedOn() {

@@ -31,7 +31,10 @@ public record ChallengeList(String action, boolean canRaise, List<ChallengeCard>
         Urls.inPartnership(caller, "cases", reference, "scrutiny"),
         caller.scrutineer() && !caller.closed(),
         challenges.stream()
-            .map(visible -> new ChallengeCard(visible.challenge(), visible.canAnswer(), names))
+            .map(
+                visible ->
+                    new ChallengeCard(
+                        visible.challenge(), visible.canAnswer(), visible.canDecideAgain(), names))
             .toList());
   }
 
