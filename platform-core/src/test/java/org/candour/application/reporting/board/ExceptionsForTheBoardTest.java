@@ -9,6 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.summary.SummaryRepository;
@@ -67,13 +70,16 @@ class ExceptionsForTheBoardTest {
   }
 
   private static void store(TestStore db, String reference, ExceptionItem... items) {
-    String id = db.openCase(db.here());
+    store(db, db.openCase(db.here()), reference, List.of(items));
+  }
+
+  private static void store(TestStore db, String id, String reference, List<ExceptionItem> items) {
     ReviewSummary review =
         review(id, reference, ReviewSummary.Kind.REVIEW)
             .withExceptions(
                 new ReviewExceptions(
                     Set.of(Kind.DISAGREEMENT, Kind.DEPARTURE, Kind.RETURN_LATE),
-                    List.of(items),
+                    items,
                     List.of(),
                     List.of(
                         new ReviewExceptions.TimelyReturn(
@@ -135,6 +141,44 @@ class ExceptionsForTheBoardTest {
     assertThat(counts.of(Kind.LIMIT_EXTENDED).countText()).isEqualTo("Not measured");
     assertThat(counts.returnsHeadline())
         .contains("12 of 25 agency returns were late or never sent");
+  }
+
+  @Test
+  void a_case_is_not_listed_for_someone_with_a_conflict_in_it(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    TenantUser conflicted = PanelFixture.manager(db, "deputy");
+    String reference = panel.refer("officer", PanelFixture.referral("police"));
+    PanelFixture.done(
+        panel
+            .casework()
+            .access()
+            .execute(
+                panel.user("manager"),
+                reference,
+                new AccessCommand.DeclareConflict(conflicted.person(), "A relative."),
+                CommandOptions.now()));
+    String id = read(panel, request -> request.open(reference).orElseThrow().row().id());
+    ExceptionItem dissent = settled(Detail.MEMBER_DISSENT, TODAY);
+    store(db, id, reference, List.of(dissent));
+    store(db, "OTHER", dissent);
+    Function<TenantUser, List<ExceptionList.Row>> rows =
+        user ->
+            new QueryRunner(db.store(), TestStore.newCache(), panel::now)
+                .read(
+                    user,
+                    request ->
+                        new ExceptionQuery(request)
+                            .sinceBoardMet(new ReviewSummaryQuery(request).readActive())
+                            .orElseThrow()
+                            .rows())
+                .orElseThrow();
+
+    assertThat(rows.apply(panel.user("manager")))
+        .extracting(ExceptionList.Row::reference)
+        .containsExactlyInAnyOrder(reference, "OTHER");
+    assertThat(rows.apply(conflicted))
+        .extracting(ExceptionList.Row::reference)
+        .containsExactly("OTHER");
   }
 
   @Test
