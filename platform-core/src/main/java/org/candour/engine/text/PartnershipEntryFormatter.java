@@ -276,10 +276,11 @@ public record PartnershipEntryFormatter(
           endReasonText(appointmentEnded.because()) + ".");
     }
     if (event instanceof SampleDrawn sampleDrawn) {
+      // Only the audit knows whether its dates are those of referrals or of a figure.
+      SamplingFrame frame =
+          new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept());
       String drawn =
-          "From the "
-              + new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
-                  .displayText()
+          sampleDrawn.audit().map("For audit "::concat).orElse("From the " + frame.displayText())
               + ", using the seed "
               + sampleDrawn.seed()
               + ".";

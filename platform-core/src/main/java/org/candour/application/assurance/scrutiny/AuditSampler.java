@@ -55,15 +55,16 @@ public record AuditSampler(RequestContext request) {
             .filter(c -> drawSample.frame().includes(c.caseFile(), person(), request.now()))
             .map(StoredCase::reference)
             .toList();
+    String seed = RandomCodes.seed(drawSample.seed());
     return new SampleDrawn(
-        drawSample.seed(),
+        seed,
         drawSample.size(),
         drawSample.frame().concept(),
         drawSample.frame().from(),
         drawSample.frame().to(),
         population.size(),
         SampleDraw.hash(population),
-        new SampleDraw(drawSample.seed(), Math.max(0, drawSample.size())).of(population));
+        new SampleDraw(seed, Math.max(0, drawSample.size())).of(population));
   }
 
   /** Returns the review to audit in each case that an audit could draw, by reference. */
@@ -188,7 +189,8 @@ public record AuditSampler(RequestContext request) {
         frame(sampleDrawn),
         onlyIf(disclosed, sampleDrawn.size()),
         sampleDrawn.seed(),
-        onlyIf(disclosed, sampleDrawn.population()));
+        onlyIf(disclosed, sampleDrawn.population()),
+        figureOf(sampleDrawn).map(FigureWords::new));
   }
 
   private static SamplingFrame frame(SampleDrawn sampleDrawn) {

@@ -24,6 +24,11 @@ public record FigureWords(AuditFigure figure) {
     return figure.outcome().isPresent() ? "decided" : "that ran past the time limit";
   }
 
+  /** Returns a phrase to follow a number, which names the figure and its period. */
+  public String cases() {
+    return "eligible cases of “" + label() + "”, among " + Sentence.uncapitalise(caption());
+  }
+
   /** Returns a phrase such as "Rapid reviews decided from April 2025 to March 2027". */
   public String caption() {
     String reviews =

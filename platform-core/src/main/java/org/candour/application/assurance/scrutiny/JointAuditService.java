@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.SamplingCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.CommandRunner;
@@ -115,7 +116,7 @@ public record JointAuditService(CommandRunner runner, QueryRunner queries) {
         caller -> {
           var command =
               new ScrutinyAuditCommand.TakeScrutinySample(
-                  frame, draw.size(), RandomCodes.next(), draw.blind());
+                  frame, draw.size(), SamplingCommand.RANDOM_SEED, draw.blind());
           String type = draw.types().getOrDefault(idOf(caller), "");
           return runner.write(
               caller.user(),
@@ -197,9 +198,7 @@ public record JointAuditService(CommandRunner runner, QueryRunner queries) {
     }
     List<Reason> matches =
         new JointNameCheck(new JointParts(queries, account, id))
-            .refusals(
-                Map.of(ScrutinyAuditEvent.CONCLUSIONS, JointNameCheck.searchable(text)),
-                Optional.empty());
+            .refusals(Map.of(ScrutinyAuditEvent.CONCLUSIONS, text.asAnswer()), Optional.empty());
     if (!matches.isEmpty()) {
       return new Outcome.Refused<>(matches);
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.sections.ReportText;
+import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.AuditFigure;
 
@@ -57,6 +58,7 @@ public record JointAuditView(String id, AuditFigure figure, int chosen, List<Par
    * A sampled case. References repeat across partnerships, so it is known by its part and position.
    * One that is left out has only those.
    *
+   * @param exceptions empty while the case is blind, because they reveal its outcome
    * @param verdict the option chosen, once the worksheet is complete
    */
   public record Row(
@@ -65,6 +67,7 @@ public record JointAuditView(String id, AuditFigure figure, int chosen, List<Par
       Optional<String> reference,
       ScrutinyAuditView.CaseState state,
       Optional<LocalDate> decided,
+      Optional<CaseExceptions> exceptions,
       Optional<Option> verdict) {}
 
   public FigureWords words() {

@@ -89,18 +89,11 @@ record JointNameCheck(JointParts parts) {
       ReportText findings,
       ReportText conclusions,
       List<String> recommendations) {
-    texts.put(ScrutinyAuditEvent.FINDINGS, searchable(findings));
-    texts.put(ScrutinyAuditEvent.CONCLUSIONS, searchable(conclusions));
+    texts.put(ScrutinyAuditEvent.FINDINGS, findings.asAnswer());
+    texts.put(ScrutinyAuditEvent.CONCLUSIONS, conclusions.asAnswer());
     for (int index = 0; index < recommendations.size(); index++) {
       texts.put(ScrutinyAuditEvent.RECOMMENDATION + (index + 1), recommendations.get(index));
     }
-  }
-
-  /** Formatting can split a name, and a link can hold one that is not shown. */
-  static String searchable(ReportText text) {
-    return text.asAnswer().equals(text.source())
-        ? text.source()
-        : text.asAnswer() + "\n" + text.source();
   }
 
   /**

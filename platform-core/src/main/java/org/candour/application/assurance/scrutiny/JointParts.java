@@ -9,6 +9,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -87,6 +88,13 @@ record JointParts(QueryRunner queries, PersonId account, String id) {
         sampled.map(found -> found.row().reference()),
         state,
         revealed.flatMap(found -> found.decision().status().met()).map(EventTime::day),
+        revealed.map(
+            found ->
+                CaseExceptions.of(
+                    found.loaded().caseFile(),
+                    found.loaded().assessment(),
+                    found.decision().review().review(),
+                    audit.request().framework())),
         revealed
             .filter(found -> state == ScrutinyAuditView.CaseState.COMPLETED)
             .flatMap(JointParts::verdict));

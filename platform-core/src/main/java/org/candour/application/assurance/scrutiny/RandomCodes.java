@@ -2,15 +2,21 @@ package org.candour.application.assurance.scrutiny;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import org.candour.application.common.command.SamplingCommand;
 
 /** Makes the codes that no one should choose: a sample's seed, and a joint audit's id. */
-public final class RandomCodes {
+final class RandomCodes {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int BYTES = 12;
 
   private RandomCodes() {}
 
-  public static String next() {
+  /** Returns the seed that a command gives, or a new one if it leaves that to the service. */
+  static String seed(String given) {
+    return given.equals(SamplingCommand.RANDOM_SEED) ? next() : given;
+  }
+
+  static String next() {
     byte[] bytes = new byte[BYTES];
     RANDOM.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);

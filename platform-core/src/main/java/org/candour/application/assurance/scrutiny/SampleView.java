@@ -45,7 +45,14 @@ public record SampleView(
       SamplingFrame frame,
       Optional<Integer> size,
       String seed,
-      Optional<Integer> population) {}
+      Optional<Integer> population,
+      Optional<FigureWords> figure) {
+
+    /** Describes the cases that it was drawn from, to follow a number. */
+    public String source() {
+      return figure.map(FigureWords::cases).orElseGet(frame::displayText);
+    }
+  }
 
   /**
    * A drawn case in its current state.

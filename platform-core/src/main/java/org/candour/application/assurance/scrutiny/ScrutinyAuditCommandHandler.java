@@ -98,7 +98,8 @@ record ScrutinyAuditCommandHandler(
     }
     SamplingFrame frame = command.frame();
     List<Reason> errors =
-        SampleDraw.validate(command.seed(), command.size(), frame.from(), frame.to());
+        SampleDraw.validate(
+            RandomCodes.seed(command.seed()), command.size(), frame.from(), frame.to());
     if (frame
         .concept()
         .filter(
@@ -127,12 +128,13 @@ record ScrutinyAuditCommandHandler(
       Map<String, String> reviews,
       Optional<ScrutinyAuditEvent.JointAuditJoined> joint) {
     SamplingFrame frame = command.frame();
-    List<String> drawn = new SampleDraw(command.seed(), command.size()).of(reviews.keySet());
+    String seed = RandomCodes.seed(command.seed());
+    List<String> drawn = new SampleDraw(seed, command.size()).of(reviews.keySet());
     String hash = SampleDraw.hash(reviews.keySet());
     if (!drawn.isEmpty()) {
       JournalEvent sample =
           new SamplingEvent.SampleDrawn(
-              command.seed(),
+              seed,
               command.size(),
               frame.concept(),
               frame.from(),
@@ -149,7 +151,7 @@ record ScrutinyAuditCommandHandler(
             frame.from(),
             frame.to(),
             frame.concept(),
-            command.seed(),
+            seed,
             reviews.size(),
             hash,
             command.blind(),

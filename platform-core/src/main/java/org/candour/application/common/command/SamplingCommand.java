@@ -5,6 +5,9 @@ import org.candour.engine.scrutiny.SamplingFrame;
 
 /** A command on audit samples of cases. */
 public sealed interface SamplingCommand extends Command {
+  /** Asks for a seed that no one chose. A repeated request is then still the same request. */
+  String RANDOM_SEED = "";
+
   /**
    * Draws a sample of cases for an audit.
    *

@@ -1,6 +1,5 @@
 package org.candour.web.assurance.scrutiny;
 
-import java.security.SecureRandom;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,15 +21,9 @@ import org.candour.web.common.form.FormView;
 
 /** The form on which a scrutineer specifies a sample. */
 public record SampleForm(Framework framework) {
-  private static final SecureRandom RANDOM = new SecureRandom();
   private static final int DEFAULT_SIZE = 10;
-  private static final int MIN_SEED = 10_000_000;
   private static final String INVALID_SIZE =
       "The number of cases must be a whole number from 1 to " + SampleDraw.MOST;
-  private static final String INVALID_SEED =
-      "The seed must be 1 to "
-          + SampleDraw.LONGEST_SEED
-          + " letters (a to z), numbers or hyphens, with no spaces";
 
   private static final Control<LocalDate> FROM =
       Control.date("from", "The start date").required("Enter the start date");
@@ -42,23 +35,20 @@ public record SampleForm(Framework framework) {
           .check(text -> text.matches("[0-9]{1,6}"), INVALID_SIZE)
           .map(Integer::valueOf)
           .check(size -> size >= 1 && size <= SampleDraw.MOST, INVALID_SIZE);
-  private static final Control<String> SEED =
-      Control.text("seed").required(INVALID_SEED).check(SampleDraw::isSeed, INVALID_SEED);
 
-  /** Returns the last year, with a random seed. */
+  /** Returns the last year. */
   static FormData defaults(LocalDate today) {
     return FormData.empty()
         .with(FROM.name(), InclusiveDateRange.yearTo(today).from())
         .with(TO.name(), today)
-        .with(SIZE.name(), Integer.toString(DEFAULT_SIZE))
-        .with(SEED.name(), Integer.toString(MIN_SEED + RANDOM.nextInt(MIN_SEED * 9)));
+        .with(SIZE.name(), Integer.toString(DEFAULT_SIZE));
   }
 
   FormFlow flow(Function<FormView, FormPage> page) {
     return FormFlow.of(page)
         .controls(FROM, TO)
         .check(SampleForm::checkOrder)
-        .controls(concept(), SIZE, SEED);
+        .controls(concept(), SIZE);
   }
 
   /** Returns the cases that a valid form asks for. */
@@ -67,7 +57,7 @@ public record SampleForm(Framework framework) {
   }
 
   SamplingCommand.DrawSample command(FormData data) {
-    return new SamplingCommand.DrawSample(frame(data), SIZE.get(data), SEED.get(data));
+    return new SamplingCommand.DrawSample(frame(data), SIZE.get(data), SamplingCommand.RANDOM_SEED);
   }
 
   /** Returns the partnership's current kinds of review, plus "any". */

@@ -47,7 +47,7 @@ public record SampleList(String withheld, List<Row> rows) {
 
   /** Describes the sampling frame, with the population size if the user may see it. */
   static String from(SampleView.Row row) {
-    String text = row.frame().displayText();
+    String text = row.source();
     return row.population()
         .map(all -> all + " " + text)
         .orElse(

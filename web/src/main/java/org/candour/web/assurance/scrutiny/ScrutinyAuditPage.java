@@ -1,6 +1,7 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
+import org.candour.application.assurance.scrutiny.FigureWords;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -38,7 +39,7 @@ public record ScrutinyAuditPage(
         audit,
         url,
         CaseHeader.url(caller, audit.reference()),
-        audit.work().map(work -> sample(work.sample())).orElse(List.of()),
+        audit.work().map(work -> sample(audit, work.sample())).orElse(List.of()),
         audit.work().stream()
             .flatMap(work -> work.cases().stream())
             .map(sampled -> row(url, sampled))
@@ -49,12 +50,18 @@ public record ScrutinyAuditPage(
         ScrutinyAuditListPage.Recommendation.of(caller, audit.previous()));
   }
 
-  private static List<AnswerLine> sample(ScrutinyAuditEvent.ScrutinySampleTaken sample) {
+  private static List<AnswerLine> sample(
+      ScrutinyAuditView audit, ScrutinyAuditEvent.ScrutinySampleTaken sample) {
+    SamplingFrame frame = new SamplingFrame(sample.from(), sample.to(), sample.concept());
     return List.of(
         new AnswerLine(
             "Chosen from",
-            new SamplingFrame(sample.from(), sample.to(), sample.concept())
-                    .decided(sample.population())
+            audit
+                    .joint()
+                    .map(
+                        joint ->
+                            sample.population() + " " + new FigureWords(joint.figure()).cases())
+                    .orElse(frame.decided(sample.population()))
                 + ". "
                 + SamplingFrame.NOT_AUDITABLE),
         new AnswerLine("Seed", sample.seed()),

@@ -1,11 +1,9 @@
 package org.candour.web.assurance.scrutiny;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
@@ -61,7 +59,8 @@ class SamplePagesTest {
         YEAR,
         Optional.of(size),
         "48213377",
-        Optional.of(population));
+        Optional.of(population),
+        Optional.empty());
   }
 
   /** The first cases have no notes, one note, two notes and so on. */
@@ -145,11 +144,9 @@ class SamplePagesTest {
     }
 
     @Test
-    void defaults_to_the_last_year_and_a_random_seed() {
+    void defaults_to_the_last_year() {
       FormData defaults = SampleForm.defaults(TODAY);
       assertEquals(new Question.Parts("17", "3", "2025", ""), Question.Parts.of("from", defaults));
-      assertThat(defaults.text("seed")).matches("[1-9][0-9]{7}");
-      assertNotEquals(defaults.text("seed"), SampleForm.defaults(TODAY).text("seed"));
     }
 
     @Test
@@ -184,7 +181,7 @@ class SamplePagesTest {
                   LocalDate.of(2026, 3, 31),
                   Optional.of(scenes().type.concept())),
               7,
-              "48213377"),
+              SamplingCommand.RANDOM_SEED),
           form.command(data));
       assertEquals(Optional.empty(), form.command(sent()).frame().concept());
     }
@@ -206,8 +203,6 @@ class SamplePagesTest {
               + " to 50",
           "size| 99999999999| concept| ''| size: The number of cases must be a whole"
               + " number from 1 to 50",
-          "seed| Ann Carter| size| 1| seed: The seed must be 1 to 40 letters (a to z),"
-              + " numbers or hyphens, with no spaces",
         })
     void says_what_is_wrong_at_its_field(
         String firstField, String firstValue, String other, String otherValue, String wrong) {
