@@ -11,6 +11,80 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ScrutinyWorkspaces" }
+  /scrutiny/joint-audits:
+    get:
+      operationId: getJointAuditChoice
+      tags: [scrutiny]
+      summary: Find where the cases of a figure can be audited
+      description: "The figure is one of `/scrutiny/measures`. 404 unless the caller scrutinises a partnership. Recorded in each access log."
+      parameters:
+        - { name: figure, in: query, required: true, description: "`late`, or `outcome-` and what the decisions count as, such as `outcome-no-further-action`.", schema: { type: string } }
+        - { name: year, in: query, description: "As in `/scrutiny/measures`.", schema: { type: string } }
+        - { name: years, in: query, description: "As in `/scrutiny/measures`.", schema: { type: string } }
+        - { name: type, in: query, description: "As in `/scrutiny/measures`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JointAuditChoice" }
+    post:
+      operationId: drawJointAudit
+      tags: [scrutiny]
+      summary: Begin a joint audit, with a random sample in each partnership
+      description: "Each partnership gets an ordinary audit, which holds its worksheets, findings and recommendations. None is opened where no case is eligible."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/JointAuditToDraw" }
+            examples:
+              example:
+                value: { joint: 5f0c2a9be1d44c7a90b3e6d1, figure: outcome-no-further-action, parts: [{ partnership: kent }], size: 5 }
+      responses:
+        "200":
+          description: It succeeded in at least one partnership. Send it again to retry only those in `failed`.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JointAuditResult" }
+        "422": { $ref: "#/components/responses/Refused" }
+  /scrutiny/joint-audits/{joint}:
+    parameters:
+      - { name: joint, in: path, required: true, description: "The joint audit’s id.", schema: { type: string } }
+    get:
+      operationId: getJointAudit
+      tags: [scrutiny]
+      summary: Get a joint audit
+      description: "Only for its author. A part is left out once their appointment there ends, or the partnership closes."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JointAudit" }
+  /scrutiny/joint-audits/{joint}/entries:
+    parameters:
+      - { name: joint, in: path, required: true, description: "The joint audit’s id.", schema: { type: string } }
+    post:
+      operationId: recordOnJointAudit
+      tags: [scrutiny]
+      summary: Save the conclusions in every part, or submit every part
+      description: "Text that names a partnership in the audit, or has details of its cases, is refused."
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/JointAuditEntry" }
+            examples:
+              example:
+                value: { do: submit-report, revision: 21 }
+      responses:
+        "200":
+          description: It succeeded in at least one partnership. Send it again to retry only those in `failed`.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JointAuditResult" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/scrutiny/audits:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -646,6 +720,96 @@ components:
         concept: { type: string, description: "Only cases with a review in this common category. Omit for any kind." }
         size: { type: integer, minimum: 1, maximum: 50, description: "The sample size. If there are fewer eligible cases, all are selected." }
         seed: { type: string, pattern: "^[A-Za-z0-9-]{1,40}$", description: "The seed that determines the selection. Generate it randomly, or agree one in advance." }
+    JointAuditChoice:
+      x-record: org.candour.api.assurance.scrutiny.JointChoiceResponse
+      description: "Where the caller could audit the cases of a figure."
+      additionalProperties: true
+      properties:
+        joint: { description: "A new id, to send when drawing the samples." }
+    JointAuditCandidate:
+      x-record: org.candour.api.assurance.scrutiny.JointChoiceResponse$Candidate
+      description: "One partnership’s share of a figure. Its numbers are absent while the caller audits it blind."
+      additionalProperties: true
+      properties:
+        outOf: { description: "The decisions, or the referrals that met or missed their limit." }
+        eligibility: { description: "How many cases can be audited, and why no more." }
+    JointAuditFigure:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Figure
+      description: "The figure whose cases are audited."
+      additionalProperties: true
+    JointAudit:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse
+      description: "One ordinary audit in each partnership, sharing an id."
+      additionalProperties: true
+      properties:
+        missing: { description: "Present if a chosen partnership has no part." }
+        revision: { description: "Changes when a draft is saved, or a part leaves." }
+    JointAuditPart:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Part
+      description: "One partnership’s audit. References repeat across partnerships."
+      additionalProperties: true
+    JointAuditCase:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Case
+      description: "A sampled case. One that is left out has no reference, and a blind one no date or exceptions."
+      additionalProperties: true
+      properties:
+        verdict: { description: "`agree`, `partly` or `disagree`, once the worksheet is complete." }
+    JointAuditVerdicts:
+      x-record: org.candour.application.assurance.scrutiny.Verdicts
+      description: "The caller’s views in the completed worksheets."
+      additionalProperties: true
+    JointAuditResult:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Result
+      description: "A joint audit after a change."
+      additionalProperties: true
+    JointAuditFailure:
+      x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Failure
+      description: "Why a change failed in one partnership."
+      additionalProperties: true
+    JointAuditToDraw:
+      type: object
+      required: [joint, figure, parts, size]
+      properties:
+        joint: { type: string, description: "The id that was offered for the figure." }
+        figure: { type: string }
+        year: { type: string }
+        years: { type: string }
+        type: { type: string }
+        parts:
+          type: array
+          items:
+            type: object
+            required: [partnership]
+            properties:
+              partnership: { type: string }
+              auditType: { type: string, description: "Needed if the partnership offers several." }
+        size: { type: integer, minimum: 1, maximum: 50, description: "The number of cases in each partnership." }
+        blind: { type: boolean, description: "Refused if the figure gives away the outcome." }
+    JointAuditEntry:
+      oneOf:
+        - $ref: "#/components/schemas/SaveJointConclusions"
+        - $ref: "#/components/schemas/SubmitJointReport"
+      discriminator:
+        propertyName: do
+        mapping:
+          save-conclusions: "#/components/schemas/SaveJointConclusions"
+          submit-report: "#/components/schemas/SubmitJointReport"
+    SaveJointConclusions:
+      type: object
+      description: "Copies the conclusions into each part that has not been submitted."
+      required: [do, conclusionsMarkdown, revision]
+      properties:
+        do: { type: string, enum: [save-conclusions] }
+        conclusionsMarkdown: { type: string }
+        revision: { type: integer, format: int64 }
+    SubmitJointReport:
+      type: object
+      description: "Submits each part, once all are ready. Its report gets the others’ unnamed total, if that covers two partnerships and ten cases."
+      required: [do, revision]
+      properties:
+        do: { type: string, enum: [submit-report] }
+        revision: { type: integer, format: int64 }
+        matchReason: { type: string, description: "Why words that match a part’s own cases can be shared with its board." }
     ScrutinyWorkspaces:
       x-record: org.candour.api.assurance.scrutiny.WorkspaceResponse$All
       description: "The partnerships that the caller scrutinises, the most urgent first."
@@ -682,6 +846,7 @@ components:
       properties:
         abandoned: { description: "Whether its author lost the role before submitting." }
         previous: { description: "Those of earlier audits. Empty in a list." }
+        joint: { description: "The id of the joint audit that it is part of, for its author only." }
     ScrutinyWork:
       x-record: org.candour.api.assurance.scrutiny.ScrutinyAuditResponse$Work
       description: "The sample and the draft, for their author only."

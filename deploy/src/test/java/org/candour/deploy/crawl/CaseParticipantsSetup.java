@@ -247,6 +247,8 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
           .forEach(name -> all.put(scope + ":" + name, ""));
     }
     all.put("scrutiny/audits:section", "conclusions");
+    all.put("recordOnJointAudit:conclusionsMarkdown", "A few words.");
+    List.of("type", "year", "years").forEach(name -> all.put("getJointAuditChoice:" + name, ""));
     return all;
   }
 

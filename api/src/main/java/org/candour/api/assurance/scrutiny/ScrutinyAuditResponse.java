@@ -25,7 +25,8 @@ public record ScrutinyAuditResponse(
     Optional<Work> work,
     Optional<LocalDate> submitted,
     List<ScrutinyAuditView.Recommendation> recommendations,
-    List<ScrutinyAuditView.Recommendation> previous)
+    List<ScrutinyAuditView.Recommendation> previous,
+    Optional<String> joint)
     implements JsonResponse {
 
   static ScrutinyAuditResponse of(ScrutinyAuditView audit) {
@@ -40,7 +41,11 @@ public record ScrutinyAuditResponse(
         audit.work().map(Work::of),
         audit.submitted(),
         audit.recommendations(),
-        audit.previous());
+        audit.previous(),
+        audit
+            .work()
+            .flatMap(work -> audit.joint())
+            .map(ScrutinyAuditEvent.JointAuditJoined::joint));
   }
 
   /** The author's sample and draft. */
