@@ -873,6 +873,12 @@ components:
         findings: { description: "The decision, reasons, quorum, timing and outside feedback." }
         papers: { description: "What the decision makers saw." }
         answers: { type: object, additionalProperties: true }
+        limits: { description: "From 2027-01-04. Empty while it is blind." }
+        exceptions: { description: "From 2027-01-04. Those of the audited review, whether owed or settled. Empty while it is blind." }
+    ScrutinyWorksheetLimit:
+      x-record: org.candour.api.assurance.scrutiny.WorksheetResponse$Limit
+      properties:
+        first: { description: "Whether it is the first time limit, as opposed to another national one." }
     ScrutinyOption:
       x-record: org.candour.domain.form.Option
       description: "An option of the decision."

@@ -610,7 +610,10 @@ components:
       x-record: org.candour.api.reporting.comparison.MeasuresResponse
     ScrutinyPartnershipMeasures:
       x-record: org.candour.api.reporting.comparison.MeasuresResponse$Compared
-      description: "Outcomes and full reviews are left out while the caller is auditing blind."
+      description: "Outcomes, full reviews and exceptions are left out while the caller is auditing blind."
+      properties:
+        exceptions: { description: "From 2027-01-04." }
+        withExceptions: { description: "From 2027-01-04. The counted reviews that the caller may see. A review is listed once for each kind that it has." }
     ScrutinyMeasure:
       x-record: org.candour.api.reporting.comparison.MeasuresResponse$Total
     ScrutinyOutcomes:
@@ -655,6 +658,36 @@ components:
       properties:
         coverage: { description: "What the totals cover." }
         measures: { description: "Every measure, with the same count for every caller. Those of full reviews are left out while the caller has a blind sample to reveal." }
+    ReviewException:
+      x-record: org.candour.api.reporting.board.ExceptionResponse
+      description: "From 2027-01-04. Something in a review that the board should know about."
+      properties:
+        kind: { description: "`limit-missed`, `limit-extended`, `return-late`, `departure` or `disagreement`. More may be added." }
+        arose: { description: "The day on which it counts." }
+        settled: { description: "Absent while work or an answer is owed." }
+    ExceptionDates:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$Dates
+      properties:
+        lateBy: { description: "Such as `6 working days`. Absent unless it was done late." }
+    ReviewWithExceptions:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$Review
+    NewExceptions:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$New
+      description: "From 2027-01-04. The ten newest reviews whose exceptions were settled since the board met. Absent while the caller is auditing blind."
+      properties:
+        since: { description: "Absent if the board has not met." }
+        more: { description: "Whether older ones were left out." }
+    ExceptionCounts:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$Counts
+      description: "From 2027-01-04. The exceptions that arose in the period. Absent while the caller is auditing blind."
+    ExceptionKindCount:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$Kind
+      description: "The numbers are absent if the kind was not measured."
+      properties:
+        reviews: { description: "How many reviews had it." }
+        measured: { description: "How many reviews could have shown it." }
+    AgencyReturnCount:
+      x-record: org.candour.api.reporting.board.ExceptionResponse$Agency
     LateList:
       x-record: org.candour.api.reporting.board.LateListResponse
       properties:

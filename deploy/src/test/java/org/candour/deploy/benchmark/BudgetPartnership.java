@@ -72,6 +72,7 @@ final class BudgetPartnership implements AutoCloseable {
     rewrapFileKeys();
     copyReferredText();
     fillReferralInbox();
+    makeEveryCaseNewToTheBoard();
     updateStatistics();
     DatabaseLogin runtime = database.runtime();
     store =
@@ -140,6 +141,13 @@ final class BudgetPartnership implements AutoCloseable {
                   + " 'rapid', max(version), '2026-06-01', 'WAITING', false, true, ''"
                   + " from framework, seq_1_to_200 where partnership = '%s' group by partnership, seq")
               .formatted(PartnershipCopier.partnership(COPY).value()));
+    }
+  }
+
+  /** Indexes each case as if it had an exception, and the board had never met to hear of it. */
+  private void makeEveryCaseNewToTheBoard() throws SQLException {
+    try (Connection connection = database.connect()) {
+      PartnershipCopier.execute(connection, "update case_summary set exception_on = '2026-06-10'");
     }
   }
 

@@ -221,7 +221,10 @@ class PageBudgetTest {
     assertThat(faults).isEmpty();
   }
 
-  /** Counts the closed cases, their finished actions, their parties and the finished imports. */
+  /**
+   * Counts the closed cases, their finished actions, parties and exceptions, and the finished
+   * imports.
+   */
   private static List<Integer> closedHistory() throws SQLException {
     String closed = "not matter and status = 'concluded'";
     String ofClosed =
@@ -230,6 +233,9 @@ class PageBudgetTest {
         partnership.count("review_case", closed),
         partnership.count("case_action", "state = 'accepted' and " + ofClosed),
         partnership.count("case_party", ofClosed),
+        partnership.count(
+            "case_summary",
+            "exception_on is not null and " + ofClosed.replace("case_id", "subject")),
         partnership.count("past_review", PartnershipCopier.FINISHED_IMPORT));
   }
 

@@ -105,7 +105,7 @@ class ManualPicturesIT extends BrowserTest {
 
   private void ofOtherRoles() {
     signedIn(page, "mk-together", "Imran Qureshi").open("/scrutiny");
-    take(HELP + "scrutiny", "Scrutiny", DESKTOP, 950);
+    take(HELP + "scrutiny", "Exceptions", DESKTOP, 950);
     BrowserUser school = signedIn(page, "kent", "Joanna Reeve");
     school.open("/work");
     school.press("Start");

@@ -49,7 +49,9 @@ import org.candour.application.people.PartnershipJournal;
 import org.candour.application.reporting.board.BoardOverview;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PlainPassages;
@@ -73,7 +75,11 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.web.assurance.scrutiny.WorksheetPage;
 import org.candour.web.cases.ReferralSummary;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormView;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -238,6 +244,7 @@ class ScrutinyAuditTest {
               .toList();
 
       assertThat(sheet.findings()).isEmpty();
+      assertThat(sheet.conduct()).isEmpty();
       assertThat(sheet.papers().toString())
           .contains("Referral from")
           .doesNotContain("text=" + decision.outcomeLabel().orElseThrow())
@@ -267,6 +274,12 @@ class ScrutinyAuditTest {
             casework.boardOverview().paper(IMRAN, Optional.empty(), true).orElseThrow().toString())
         .contains("Hidden during your blind audit")
         .doesNotContain("under way");
+    assertThat(overview.exceptions()).isEmpty();
+    assertThat(casework.boardOverview().today(IMRAN).orElseThrow().paper().toString())
+        .contains(ExceptionCounts.HIDDEN_WHILE_BLIND)
+        .doesNotContain("had an exception");
+    assertThat(figures(IMRAN).exceptions()).isEmpty();
+    assertThat(figures(GRACE).exceptions()).isPresent();
     assertThat(figures(IMRAN).outcomes()).isEmpty();
     assertThat(figures(IMRAN).text(Measure.REVIEWS_UNDER_WAY)).isEqualTo("Hidden");
     assertThat(figures(IMRAN).count(Measure.DECISIONS)).isEqualTo(decided);
@@ -298,7 +311,7 @@ class ScrutinyAuditTest {
 
     assertThat(audits.worksheet(IMRAN, audit, 1).orElseThrow().findings())
         .extracting(Section::heading)
-        .contains("Your decision while blind", "Decision and reasons", "Quorum", "Timing");
+        .contains("Your decision while blind", "Decision and reasons", "Quorum");
     assertThat(casework.cases().view(IMRAN, references(work).get(0))).isPresent();
     assertThat(
             refusal(attempt(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), "Again."))))
@@ -933,8 +946,16 @@ class ScrutinyAuditTest {
     CaseView view = casework.cases().view(chair, sample.get(0)).orElseThrow();
     Worksheet sheet = audits.worksheet(chair, audit, 1).orElseThrow();
 
-    assertThat(sheet.findings().toString() + sheet.papers())
-        .contains("Send the report to the national Panel", "Referral from")
+    String page =
+        RenderedPages.render(
+            "scrutiny/worksheet.vm",
+            Page.of(sheet.audit().caller(), MenuSection.SCRUTINY, "Worksheet"),
+            WorksheetPage.of(sheet, FormView.empty()));
+    assertThat(page)
+        .containsSubsequence(
+            ">Due<", ">Done<", "Send the report to the national Panel", "On time", ">Exceptions<");
+    assertThat(sheet.papers().toString())
+        .contains("Referral from")
         .doesNotContain(CaseReferral.WITHHELD);
     assertThat(ReferralSummary.of(view.assessment().reviews().get(0), view, "").get(0).text())
         .isNotBlank()

@@ -17,6 +17,7 @@ import org.candour.application.reporting.late.Boards;
 import org.candour.application.reporting.periodreports.BoardPaperTables;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.work.home.HomeView;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.body.Agency;
@@ -61,6 +62,10 @@ record BoardChecks(World world, Reading reading) {
     PaperLayout paper = board().today(reading.reader()).orElseThrow().paper();
     Reading page = reading.in("Overview");
     new PaperChecks(world, page).check(paper.passages("", List.of()));
+    new ShownExceptionChecks(
+            page,
+            world.read(request -> new ReviewSummaryQuery(request).read()).includingConflicts())
+        .overview(paper);
     page.expectEqual(
         "The types that are timed",
         paper.ofKind(PaperBlock.Kind.TIMELINESS).count(),

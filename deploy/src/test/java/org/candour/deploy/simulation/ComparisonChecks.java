@@ -54,6 +54,8 @@ record ComparisonChecks(World world, Reading reading) {
   private static void page(Comparison comparison, Reading reading) {
     Reading page = reading.in("Compare");
     comparison.charts().forEach(chart -> chart(chart, page));
+    new ShownExceptionChecks(page, comparison.partnerships().get(0).figures().reviewsAndWaiting())
+        .comparison(comparison);
     comparison.notes().forEach(page::expectSentences);
     page.expectSentences(comparison.definitions(comparison.charts()));
     MeasuresResponse.Compared response = MeasuresResponse.of(comparison).partnerships().get(0);
@@ -194,8 +196,8 @@ record ComparisonChecks(World world, Reading reading) {
     compare(Comparison.ALL_TYPES)
         .ifPresent(
             all -> {
-              all.toPaper()
-                  .passages()
+              all.toPaper().passages().stream()
+                  .filter(passage -> !all.exceptions().toPassages().contains(passage))
                   .forEach(passage -> passage(passage, reading.in("Comparison paper")));
               Reading.sheet(all.toSpreadsheet(Measure.REFERRALS), "Figures")
                   .forEach(row -> spreadsheetRow(row, reading.in("Comparison spreadsheet")));

@@ -47,6 +47,7 @@ final class LimitExceptions {
 
   private final ReviewWork work;
   private final ReviewSummary summary;
+  private final List<StepDeadline> underFirst;
   private final List<Counted> counted = new ArrayList<>();
 
   /**
@@ -77,7 +78,7 @@ final class LimitExceptions {
   LimitExceptions(ReviewWork work, ReviewSummary summary) {
     this.work = work;
     this.summary = summary;
-    List<StepDeadline> underFirst =
+    this.underFirst =
         summary.countsAsReferral()
             ? work.pathways().stream().flatMap(LimitExceptions::underFirstLimit).toList()
             : List.of();
@@ -144,12 +145,18 @@ final class LimitExceptions {
 
   List<ReviewExceptions.Limit> counted() {
     return counted.stream()
-        .map(
-            limit ->
-                new ReviewExceptions.Limit(
-                    limit.deadline().stepName(), limit.first(), limit.timing()))
+        .map(limit -> new ReviewExceptions.Limit(nameOf(limit), limit.first(), limit.timing()))
         .sorted(Comparator.comparing(limit -> limit.timing().due()))
         .toList();
+  }
+
+  /** The first time limit is done with its last step, whose own due date may differ. */
+  private String nameOf(Counted limit) {
+    return underFirst.stream()
+        .filter(due -> limit.first() && due.met().isPresent() && limit.timing().done().isPresent())
+        .max(Comparator.comparing(due -> due.met().orElseThrow().start()))
+        .orElse(limit.deadline())
+        .stepName();
   }
 
   /** A policy that lets no one extend a limit does not record whether more time was agreed. */

@@ -18,7 +18,7 @@ public final class PartnershipLinks {
       case SCRUTINEER ->
           List.of(
               Link.to("Cases", base + "/cases"),
-              Link.to("Concerns", base + "/scrutiny"),
+              Link.to("Exceptions", base + "/scrutiny"),
               Link.to("Meetings", base + "/meetings"),
               Link.to("Business", base + "/business"),
               Link.to("Actions", base + "/actions"),

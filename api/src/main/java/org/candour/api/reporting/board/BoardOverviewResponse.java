@@ -19,7 +19,9 @@ public record BoardOverviewResponse(
     int moreWaiting,
     List<ItemResponse> changes,
     List<ChartResponse> charts,
-    List<MeasureResponse> measures)
+    List<MeasureResponse> measures,
+    Optional<ExceptionResponse.New> newExceptions,
+    Optional<ExceptionResponse.Counts> exceptions)
     implements JsonResponse {
 
   /** The total of one measure for the year. */
@@ -58,7 +60,9 @@ public record BoardOverviewResponse(
                         chart.rows(),
                         chart.note()))
             .toList(),
-        overview.totals().stream().map(MeasureResponse::of).toList());
+        overview.totals().stream().map(MeasureResponse::of).toList(),
+        overview.exceptions().map(all -> ExceptionResponse.New.of(all.newToBoard())),
+        overview.exceptions().map(all -> ExceptionResponse.Counts.of(all.counts())));
   }
 
   private static List<ItemResponse> items(List<BoardOverview.Item> items) {

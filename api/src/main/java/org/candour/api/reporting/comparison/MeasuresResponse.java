@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
+import org.candour.api.reporting.board.ExceptionResponse;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ExceptionItem;
 
 /** Every measure of each partnership in a comparison. */
 public record MeasuresResponse(
@@ -37,7 +39,9 @@ public record MeasuresResponse(
       String partnership,
       String name,
       List<Total> measures,
-      List<OutcomesResponse.Share> outcomes) {
+      List<OutcomesResponse.Share> outcomes,
+      Optional<ExceptionResponse.Counts> exceptions,
+      List<ExceptionResponse.Review> withExceptions) {
     static Compared of(PartnershipFigures figures) {
       return new Compared(
           figures.partnership(),
@@ -56,6 +60,11 @@ public record MeasuresResponse(
               .map(
                   outcome ->
                       new OutcomesResponse.Share(outcome.getKey(), Optional.of(outcome.getValue())))
+              .toList(),
+          figures.exceptions().map(ExceptionResponse.Counts::of),
+          Stream.of(ExceptionItem.Kind.values())
+              .flatMap(kind -> figures.listed(kind).stream())
+              .map(ExceptionResponse.Review::of)
               .toList());
     }
   }

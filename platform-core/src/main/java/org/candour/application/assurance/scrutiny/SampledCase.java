@@ -2,11 +2,9 @@ package org.candour.application.assurance.scrutiny;
 
 import java.time.LocalDate;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
@@ -23,11 +21,8 @@ import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewJournalIndex;
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.challenges.ChallengeRespondents;
 import org.candour.engine.challenges.Decider;
-import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.scrutiny.AuditedDecision;
 
 /**
@@ -127,17 +122,6 @@ record SampledCase(
             .allMatch(question -> question.rule().isEmpty() || question.isAnswered(answers))
         ? ScrutinyAuditView.CaseState.COMPLETED
         : ScrutinyAuditView.CaseState.IN_PROGRESS;
-  }
-
-  /** Returns the binding deadlines of the decision, and of the rest of the first time limit. */
-  List<StepDeadline> deadlines() {
-    ReviewStatus review = decision.review();
-    List<Step> measured = FirstLimit.stepsOf(review.type());
-    return Stream.concat(review.retired().stream(), review.steps().stream())
-        .filter(status -> status.step().equals(decision.step()) || measured.contains(status.step()))
-        .flatMap(status -> status.due().stream())
-        .filter(due -> !due.target() && due.dueBefore().isPresent())
-        .toList();
   }
 
   /**

@@ -16,6 +16,7 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Facts;
@@ -42,8 +43,6 @@ import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.scrutiny.AuditedDecision;
-import org.candour.engine.scrutiny.ReviewFigures;
-import org.candour.engine.scrutiny.ReviewFiguresCalculator;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -88,10 +87,19 @@ final class WorksheetBuilder {
         step.options().stream().map(option -> new Option(option.id(), option.label())).toList(),
         sampled.tookPart(),
         blind ? List.of() : findings(),
+        blind ? Optional.empty() : Optional.of(conduct()),
         papers(),
         files(),
         ScrutinyRules.worksheet(audit.type()),
         blind ? Map.of() : sampled.answers());
+  }
+
+  private ReviewConduct conduct() {
+    LoadedCase loaded = sampled.loaded();
+    return new ReviewConduct(
+        CaseExceptions.of(
+            loaded.caseFile(), loaded.assessment(), review.review(), request.framework()),
+        request.today());
   }
 
   List<FileView> files() {
@@ -235,8 +243,6 @@ final class WorksheetBuilder {
             "None that you can read."));
     sections.add(new Section("Quorum", quorum()));
     sections.add(
-        Section.of("Timing", timing(), "Not set: the policy has no time limit for this decision."));
-    sections.add(
         Section.of(
             "National and other outside feedback",
             outcomes(
@@ -312,18 +318,6 @@ final class WorksheetBuilder {
     if (lines.isEmpty()) {
       lines.add(new Section.Line("", "This was not decided at a recorded meeting."));
     }
-    new ReviewFiguresCalculator(sampled.loaded().caseFile(), request.now())
-        .all().stream()
-            .filter(
-                figures ->
-                    figures.review().equals(review.review())
-                        && figures.count(ReviewFigures.Concern.INQUORATE) > 0)
-            .forEach(
-                figures ->
-                    lines.add(
-                        new Section.Line(
-                            "Decisions set aside as inquorate",
-                            Integer.toString(figures.count(ReviewFigures.Concern.INQUORATE)))));
     return lines;
   }
 
@@ -349,17 +343,5 @@ final class WorksheetBuilder {
             .distinct()
             .collect(Collectors.joining("; "))
         + ".";
-  }
-
-  private List<Section.Line> timing() {
-    return sampled.deadlines().stream()
-        .map(
-            due ->
-                new Section.Line(
-                    due.late(request.now())
-                        .map(late -> "Late by " + late)
-                        .orElse(due.met().isPresent() ? "On time" : "Not done"),
-                    due.stepName() + ". " + due.message()))
-        .toList();
   }
 }

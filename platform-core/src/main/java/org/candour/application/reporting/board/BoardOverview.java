@@ -3,6 +3,8 @@ package org.candour.application.reporting.board;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
+import org.candour.application.reporting.exceptions.ExceptionList;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Total;
 import org.candour.document.write.chart.Chart;
@@ -19,6 +21,7 @@ import org.candour.engine.summary.ReviewSummary;
  * @param moreWaiting how many more decisions there are
  * @param changes the latest milestones of reviews that the reader can open
  * @param coverage says what the totals cover
+ * @param exceptions empty while the reader is auditing blind
  */
 public record BoardOverview(
     ReportPeriod year,
@@ -29,7 +32,11 @@ public record BoardOverview(
     List<Item> changes,
     Topics topics,
     List<Total> totals,
-    String coverage) {
+    String coverage,
+    Optional<Exceptions> exceptions) {
+
+  /** The exceptions that are new to the board today, and the counts for the year. */
+  public record Exceptions(ExceptionList newToBoard, ExceptionCounts counts) {}
 
   /** The chart of each topic. */
   public record Topics(Chart liveReviews, Chart actions, Chart themes, Chart timeliness) {}

@@ -15,6 +15,8 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
+import org.candour.application.reporting.exceptions.ExceptionQuery;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.figures.Figures;
@@ -213,6 +215,11 @@ public record BoardOverviewService(QueryRunner queries) {
             themes(request, summaries, figures),
             new TimelinessChart(figures, summaries, request.data().calendar()).chart()),
         query.totals(figures, List.of(Measure.values())),
-        BoardOverview.coverageOf(figures));
+        BoardOverview.coverageOf(figures),
+        new ExceptionQuery(request)
+            .sinceBoardMet()
+            .map(
+                list ->
+                    new BoardOverview.Exceptions(list, ExceptionCounts.of(figures, framework))));
   }
 }

@@ -3,7 +3,6 @@ package org.candour.application.reporting.comparison;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,6 +18,7 @@ import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.scrutiny.ReviewFigures.Concern;
 
 /**
  * The figures of several partnerships for one period.
@@ -36,10 +36,12 @@ public record Comparison(
 
   public static final String ALL_TYPES = "all";
 
-  /** What pages and downloads show. Only the API counts every step's missed deadlines. */
+  /** What pages and downloads show. Only the API counts concerns, which exceptions replace. */
   public static final List<Measure> MEASURES =
-      List.copyOf(
-          EnumSet.complementOf(EnumSet.of(Measure.DEADLINE_MISSED, Measure.DEADLINE_OVERDUE)));
+      Stream.of(Measure.values())
+          .filter(
+              measure -> Stream.of(Concern.values()).map(Measure::of).noneMatch(measure::equals))
+          .toList();
 
   /**
    * What the reader asked for, as typed: see {@link Years#parse}. An empty type is the one for
@@ -60,6 +62,11 @@ public record Comparison(
   public List<Chart> charts() {
     ComparisonCharts charts = new ComparisonCharts(this);
     return List.of(charts.outcomes(), charts.decisions(), charts.reports(), charts.actions());
+  }
+
+  /** Returns the table of each kind of exception, as a share of each partnership's reviews. */
+  public Chart exceptions() {
+    return new ExceptionShares(this).chart();
   }
 
   /** Says why a partnership's figures are missing, or are not those of its own reports. */
@@ -142,7 +149,8 @@ public record Comparison(
             all.outcomes(),
             all.decisions().withoutPlot(),
             all.reports().withoutPlot(),
-            all.actions())) {
+            all.actions(),
+            exceptions())) {
       if (!chart.rows().isEmpty()) {
         passages.add(new Passage.Chapter(chart.topic().replace(", " + years.label(), ""), true));
         passages.addAll(chart.toPassages());

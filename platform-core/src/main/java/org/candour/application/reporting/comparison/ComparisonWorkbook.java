@@ -3,10 +3,15 @@ package org.candour.application.reporting.comparison;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
+import org.candour.application.reporting.exceptions.ExceptionLine;
+import org.candour.application.reporting.exceptions.ExceptionList;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.xlsx.SpreadsheetColumn;
 import org.candour.document.write.xlsx.SpreadsheetWriter;
+import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -40,6 +45,62 @@ record ComparisonWorkbook(Comparison comparison, Measure listed)
             SpreadsheetColumn.day("Referral received"),
             SpreadsheetColumn.day("Counted on")),
         this::rows);
+    workbook.sheet(
+        "Exception totals",
+        List.of(
+            partnership,
+            type,
+            SpreadsheetColumn.text("Exception", 30),
+            SpreadsheetColumn.text("Number", 16),
+            SpreadsheetColumn.text("Reviews with it", 16)),
+        this::exceptionTotals);
+    workbook.sheet(
+        "Exceptions",
+        List.of(
+            partnership,
+            type,
+            SpreadsheetColumn.text("Case", 16),
+            SpreadsheetColumn.text("Exception", 30),
+            SpreadsheetColumn.text("What happened", 40),
+            SpreadsheetColumn.text("Note", 40),
+            SpreadsheetColumn.text("Owner", 36),
+            SpreadsheetColumn.day("Counted on")),
+        this::exceptions);
+  }
+
+  private void exceptionTotals(SpreadsheetWriter.Sheet sheet) throws IOException {
+    String type = Comparison.typeLabel(comparison.concept());
+    for (PartnershipFigures figures : comparison.partnerships()) {
+      Optional<ExceptionCounts> counts = figures.exceptions();
+      for (ExceptionItem.Kind kind : ExceptionItem.Kind.values()) {
+        sheet.row(
+            figures.name(),
+            type,
+            kind.label(),
+            counts.map(all -> all.of(kind).countText()).orElse(PartnershipFigures.HIDDEN),
+            counts.map(all -> all.of(kind).shareText()).orElse(PartnershipFigures.HIDDEN));
+      }
+    }
+  }
+
+  private void exceptions(SpreadsheetWriter.Sheet sheet) throws IOException {
+    for (PartnershipFigures figures : comparison.partnerships()) {
+      for (ExceptionItem.Kind kind : ExceptionItem.Kind.values()) {
+        for (ExceptionList.Row row : figures.listed(kind)) {
+          for (ExceptionLine line : row.lines()) {
+            sheet.row(
+                figures.name(),
+                row.name(),
+                row.reference(),
+                kind.label(),
+                line.brief(),
+                line.note(),
+                line.owner(),
+                line.item().arose());
+          }
+        }
+      }
+    }
   }
 
   private void totals(SpreadsheetWriter.Sheet sheet) throws IOException {

@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
+import org.candour.application.reporting.exceptions.ExceptionLine;
+import org.candour.application.reporting.exceptions.ExceptionList;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
@@ -22,6 +25,7 @@ import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.scrutiny.ReviewFigures.Stage;
+import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -165,6 +169,35 @@ public record PartnershipFigures(
         .filter(row -> canList(row.review()))
         .sorted(Comparator.comparing(CountedRow::day).reversed())
         .toList();
+  }
+
+  /** Returns empty while the reader is auditing blind, because exceptions reveal outcomes. */
+  public Optional<ExceptionCounts> exceptions() {
+    return blind ? Optional.empty() : Optional.of(ExceptionCounts.of(figures, caller.framework()));
+  }
+
+  /** Returns the reviews with a kind of exception that the reader may see, latest first. */
+  public List<ExceptionList.Row> listed(ExceptionItem.Kind kind) {
+    return figures.reviews().stream()
+        .filter(review -> !blind && canList(review))
+        .map(review -> withExceptions(review, kind))
+        .filter(row -> !row.lines().isEmpty())
+        .sorted(
+            Comparator.comparing((ExceptionList.Row row) -> row.lines().get(0).item().arose())
+                .reversed())
+        .toList();
+  }
+
+  private ExceptionList.Row withExceptions(ReviewSummary review, ExceptionItem.Kind kind) {
+    return new ExceptionList.Row(
+        summaries.nameOf(review) + review.originNote(),
+        referenceOf(review),
+        Optional.of(review.path())
+            .filter(any -> review.imported() ? caller.canReadHistory() : summaries.canOpen(review)),
+        ExceptionCounts.arising(review, figures.period())
+            .filter(item -> item.kind() == kind)
+            .map(item -> ExceptionLine.of(item, caller.framework()))
+            .toList());
   }
 
   public String referenceOf(ReviewSummary review) {

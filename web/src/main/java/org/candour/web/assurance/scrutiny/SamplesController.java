@@ -23,7 +23,7 @@ import org.candour.web.common.PageResponses;
 public class SamplesController extends AbstractPageController {
   @Inject ScrutinyService scrutinyService;
 
-  /** The list is part of the Scrutiny page. */
+  /** The list is part of the Exceptions page. */
   @GET
   public Response list() {
     require(scrutinyService.samples(user()).isPresent());
@@ -47,7 +47,7 @@ public class SamplesController extends AbstractPageController {
     return PageResponses.show(
         "scrutiny/sample.vm",
         ScrutinyUrls.page(caller, page.title())
-            .withBreadcrumbs(Link.to("Scrutiny", ScrutinyUrls.reviews(caller))),
+            .withBreadcrumbs(Link.to("Exceptions", ScrutinyUrls.reviews(caller))),
         page);
   }
 }

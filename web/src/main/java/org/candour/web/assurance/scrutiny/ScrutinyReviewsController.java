@@ -5,15 +5,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.AbstractComparisonController;
+import org.candour.web.reporting.comparison.ComparisonFilter;
 
-/** Lists the reviews behind a partnership's figures, and the samples drawn from them. */
+/** Lists a partnership's exceptions and samples, or the reviews behind one of its figures. */
 @Path("p/{partnership}/scrutiny")
 public class ScrutinyReviewsController extends AbstractComparisonController {
   @Inject ScrutinyService scrutinyService;
@@ -22,13 +26,19 @@ public class ScrutinyReviewsController extends AbstractComparisonController {
   @RateLimited(RateLimit.COMPARISON)
   public Response reviews() {
     Caller caller = caller();
+    Comparison comparison = ofThisPartnership();
+    Optional<Measure> measure = listedMeasure();
+    if (measure.isEmpty()) {
+      return PageResponses.show(
+          "scrutiny/exceptions.vm",
+          ScrutinyUrls.page(caller, "Exceptions"),
+          ExceptionsPage.of(comparison, scrutinyService.samples(user()).orElse(List.of())));
+    }
     return PageResponses.show(
         "scrutiny/reviews.vm",
-        ScrutinyUrls.page(caller, "Scrutiny"),
-        ScrutinyReviewsPage.of(
-            ofThisPartnership(),
-            chosenMeasure(),
-            scrutinyService.samples(user()).orElse(List.of())));
+        ScrutinyUrls.page(caller, measure.get().fullLabel())
+            .withBreadcrumbs(Link.to("Exceptions", ScrutinyUrls.reviews(caller))),
+        ScrutinyReviewsPage.of(comparison, measure.get()));
   }
 
   @GET
@@ -39,6 +49,7 @@ public class ScrutinyReviewsController extends AbstractComparisonController {
     return PageResponses.redirectTo(
         ScrutinyUrls.reviews(caller)
             + chosenQuery()
-            + (chosenMeasure() == Measure.LATE ? "&measure=late" : ""));
+            + "&measure="
+            + ComparisonFilter.code(chosenMeasure()));
   }
 }

@@ -1,19 +1,15 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
-import java.util.stream.Stream;
-import org.candour.application.assurance.scrutiny.SampleView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.journal.Provenance;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
-import org.candour.engine.scrutiny.ReviewFigures;
-import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.common.Link;
@@ -22,27 +18,21 @@ import org.candour.web.reporting.comparison.ComparisonFilter;
 /**
  * View model of the rows behind one of a partnership's figures.
  *
- * @param measures a link for each measure to its rows; it has no URL if there are none
  * @param unlisted says how many counted rows the reader may not see; empty if none
  */
 public record ScrutinyReviewsPage(
-    List<Link> tabs,
     String action,
     ComparisonFilter filter,
-    List<Link> measures,
     String measure,
     String heading,
     String definition,
     List<Row> rows,
     String unlisted,
-    String spreadsheetUrl,
-    SampleList samples) {
+    String spreadsheetUrl) {
 
-  public record Row(
-      Link review, String detail, String outcome, String timing, List<String> concerns) {}
+  public record Row(Link review, String detail, String outcome, String timing, String exceptions) {}
 
-  static ScrutinyReviewsPage of(
-      Comparison comparison, Measure measure, List<SampleView.Row> samples) {
+  static ScrutinyReviewsPage of(Comparison comparison, Measure measure) {
     PartnershipFigures figures = comparison.partnerships().get(0);
     Caller caller = figures.caller();
     String address = ScrutinyUrls.reviews(caller);
@@ -50,38 +40,14 @@ public record ScrutinyReviewsPage(
     List<Row> rows = figures.listed(measure).stream().map(row -> row(figures, row)).toList();
     int unlisted = figures.count(measure) - rows.size();
     return new ScrutinyReviewsPage(
-        figures.canOpenScrutinyPages() ? ScrutinyUrls.tabs(caller) : List.of(),
         address,
         filter,
-        Comparison.MEASURES.stream()
-            .filter(figures::shows)
-            .map(
-                each ->
-                    new Link(
-                        label(each) + " (" + figures.count(each) + ")",
-                        figures.count(each) == 0 ? "" : address + filter.queryFor(each),
-                        each == measure))
-            .toList(),
         ComparisonFilter.code(measure),
-        label(measure) + ", " + comparison.years().label(),
+        measure.fullLabel() + ", " + comparison.years().label(),
         figures.shows(measure) ? measure.definition() : Measure.HIDDEN_WHILE_BLIND,
         rows,
         unlisted == 0 ? "" : "The total includes " + unlisted + " that you cannot open.",
-        ScrutinyUrls.figures(caller) + filter.queryFor(measure),
-        SampleList.of(samples, caller));
-  }
-
-  private static String label(Measure measure) {
-    return switch (measure) {
-      case ACTIONS_ON_TIME,
-          ACTIONS_LATE,
-          ACTIONS_COMPLETED,
-          ACTIONS_NOT_COMPLETED,
-          ACTIONS_OPEN,
-          ACTIONS_OVERDUE ->
-          "Actions " + Sentence.uncapitalise(measure.label());
-      default -> measure.label();
-    };
+        ScrutinyUrls.figures(caller) + filter.queryFor(measure));
   }
 
   private static Row row(PartnershipFigures figures, CountedRow row) {
@@ -112,7 +78,7 @@ public record ScrutinyReviewsPage(
                 limit ->
                     timing(limit, review.isRunning() && limit.isOverdue(figures.figures().day())))
             .orElse("Not measured"),
-        review.conduct().map(ScrutinyReviewsPage::concerns).orElse(List.of()));
+        figures.blind() ? "Hidden" : CaseExceptions.of(review, caller.framework()).summary());
   }
 
   private static String timing(FirstLimit limit, boolean overdue) {
@@ -125,13 +91,5 @@ public record ScrutinyReviewsPage(
                     + " of "
                     + limit.length())
         .orElse(overdue ? "Overdue" : "Not measured");
-  }
-
-  private static List<String> concerns(ReviewFigures conduct) {
-    return Stream.of(Concern.values())
-        .filter(concern -> Comparison.MEASURES.contains(Measure.of(concern)))
-        .filter(concern -> conduct.count(concern) > 0)
-        .map(concern -> Measure.of(concern).label() + ": " + conduct.count(concern))
-        .toList();
   }
 }

@@ -33,7 +33,7 @@ final class ScrutinyUrls {
 
   static List<Link> tabs(Caller caller) {
     return List.of(
-        new Link("Reviews", reviews(caller), true),
+        new Link("Exceptions", reviews(caller), true),
         Link.to("Audits", WorkspaceUrls.auditList(caller)),
         Link.to("Declined referrals", Urls.inPartnership(caller, "referrals") + "?show=declined"),
         Link.to("Refused actions", Urls.inPartnership(caller, "refusals")));

@@ -25,7 +25,7 @@ public record WorksheetPage(
     return sheet.questions().stream().map(PathwayQuestion::field).toList();
   }
 
-  static WorksheetPage of(Worksheet sheet, FormView form) {
+  public static WorksheetPage of(Worksheet sheet, FormView form) {
     String audit = WorkspaceUrls.audit(sheet.audit().caller(), sheet.audit().reference());
     String url = audit + "/worksheets/" + sheet.position();
     return new WorksheetPage(

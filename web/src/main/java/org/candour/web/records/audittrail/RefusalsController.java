@@ -30,7 +30,7 @@ public class RefusalsController extends AbstractPageController {
     return PageResponses.show(
         "audittrail/refusals.vm",
         Page.of(caller, MenuSection.SCRUTINY, "Refused actions")
-            .withBreadcrumbs(Link.to("Scrutiny", Urls.of("p", partnership, "scrutiny"))),
+            .withBreadcrumbs(Link.to("Exceptions", Urls.of("p", partnership, "scrutiny"))),
         RefusalsPage.of(refused, caller));
   }
 }

@@ -5,11 +5,9 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.figures.Measure;
-import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.web.common.AbstractController;
 
 /**
@@ -40,11 +38,6 @@ public abstract class AbstractComparisonController extends AbstractController {
   @DefaultValue("")
   String received = "";
 
-  /** A concern, in older links. */
-  @QueryParam("show")
-  @DefaultValue("")
-  String show = "";
-
   protected Comparison ofAllPartnerships() {
     return find(choice -> comparisonService.compare(account(), choice));
   }
@@ -70,17 +63,17 @@ public abstract class AbstractComparisonController extends AbstractController {
   }
 
   /**
-   * Returns the measure whose rows are listed. Older links to missed deadlines list the late
-   * referrals.
+   * Returns the measure whose rows are listed. It is empty for an older link to a concern, which
+   * now leads to the exceptions.
    */
+  protected Optional<Measure> listedMeasure() {
+    return Comparison.MEASURES.stream()
+        .filter(each -> ComparisonFilter.code(each).equals(measure))
+        .findFirst();
+  }
+
+  /** Returns the measure whose rows a download lists. */
   protected Measure chosenMeasure() {
-    return Stream.concat(
-            Stream.of(Measure.values()).filter(each -> ComparisonFilter.code(each).equals(measure)),
-            Stream.of(Concern.values())
-                .filter(each -> ComparisonFilter.code(each).equals(show))
-                .map(Measure::of))
-        .findFirst()
-        .map(chosen -> Comparison.MEASURES.contains(chosen) ? chosen : Measure.LATE)
-        .orElse(Measure.REFERRALS);
+    return listedMeasure().orElse(Measure.REFERRALS);
   }
 }

@@ -2,6 +2,7 @@ package org.candour.web.reporting.comparison;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.PartnershipFigures;
@@ -15,6 +16,7 @@ import org.candour.web.common.charts.ChartCard;
 public record ComparisonPage(
     ComparisonFilter filter,
     List<ChartCard> charts,
+    ChartCard exceptions,
     List<String> notes,
     String definitions,
     List<Link> lists) {
@@ -40,17 +42,30 @@ public record ComparisonPage(
             ChartCard.of(charts.get(1), late),
             ChartCard.of(charts.get(2)),
             ChartCard.of(charts.get(3))),
+        ChartCard.of(
+            comparison.exceptions(),
+            listed(comparison)
+                .map(
+                    each ->
+                        Link.to(
+                            "See those of " + each.name() + ".", listUrl(each) + filter.query()))
+                .toArray(Link[]::new)),
         comparison.notes(),
         comparison.definitions(charts),
-        comparison.partnerships().stream()
-            .filter(
-                each ->
-                    ComparisonService.chosenType(
-                            ComparisonService.categories(List.of(each.caller().framework())),
-                            comparison.concept())
-                        .isPresent())
-            .map(each -> Link.to(each.name(), listUrl(each) + filter.query()))
+        listed(comparison)
+            .map(each -> Link.to(each.name(), listUrl(each) + filter.queryFor(Measure.REFERRALS)))
             .toList());
+  }
+
+  /** Returns the partnerships whose own pages offer the chosen type. */
+  private static Stream<PartnershipFigures> listed(Comparison comparison) {
+    return comparison.partnerships().stream()
+        .filter(
+            each ->
+                ComparisonService.chosenType(
+                        ComparisonService.categories(List.of(each.caller().framework())),
+                        comparison.concept())
+                    .isPresent());
   }
 
   private static String listUrl(PartnershipFigures figures) {

@@ -64,7 +64,7 @@ public record GroupRecordsPage(
         records.types().stream().anyMatch(type -> ScrutinyRules.of(type).applies())
             || records.caller().framework().scrutinyPosts().contains(group.id());
     if (scrutiny && records.caller().canSeeAccessLog()) {
-      links.add(Link.to("Scrutiny", base + "/scrutiny"));
+      links.add(Link.to("Exceptions", base + "/scrutiny"));
     }
     if (scrutiny && records.caller().scrutinises()) {
       links.add(Link.to("Your audits of decisions", ScrutineerMenu.HOME));
