@@ -68,7 +68,7 @@ record ComparisonCharts(Comparison comparison) {
         .filter(each -> score.applyAsDouble(each) > 0);
   }
 
-  /** Such as "13 decisions made in Kent". A headline never adds partnerships together. */
+  /** Such as "13 decisions made in Alder". A headline never adds partnerships together. */
   private String most(Measure measure, String noun, String state) {
     return highest(each -> each.count(measure))
         .map(

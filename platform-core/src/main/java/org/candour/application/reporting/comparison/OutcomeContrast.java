@@ -32,7 +32,7 @@ record OutcomeContrast(
         .max(Comparator.comparingDouble(OutcomeContrast::excess));
   }
 
-  /** Such as "“No further action” was 75% of decisions in Kent, and 24% to 39% elsewhere". */
+  /** Such as "“No further action” was 75% of decisions in Alder, and 24% to 39% elsewhere". */
   String sentence() {
     LongSummaryStatistics range = elsewhere();
     return "“%s” was %s%% of decisions in %s, and %s%s%% elsewhere"
