@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.ProgressEvent;
@@ -71,7 +72,9 @@ public record PanelView(Journal journal, FrameworkHistory frameworks, ReviewStat
         && questionsIn(entry, frameworks)
             .anyMatch(
                 field ->
-                    field.yesAnswers().contains(entry.event().answers().get(field.id()).open()));
+                    Stream.ofNullable(entry.event().answers().get(field.id()))
+                        .map(Value::open)
+                        .anyMatch(field.yesAnswers()::contains));
   }
 
   private static Stream<Field> questionsIn(KnownEntry entry, FrameworkHistory frameworks) {
