@@ -36,14 +36,14 @@ public final class StatementMeter implements QueryInterceptor {
   /** The rows that reading the counters adds to them; negative until it is known. */
   private long overhead = -1;
 
-  record Sent(String sql, long rows) {}
+  public record Sent(String sql, long rows) {}
 
   /** Returns a JDBC URL whose connections are metered. */
-  static String install(String url) {
+  public static String install(String url) {
     return JdbcUrl.with(url, Map.of("queryInterceptors", StatementMeter.class.getName()));
   }
 
-  static List<Sent> during(Runnable work) {
+  public static List<Sent> during(Runnable work) {
     List<Sent> sent = new ArrayList<>();
     SENT.set(sent);
     try {
