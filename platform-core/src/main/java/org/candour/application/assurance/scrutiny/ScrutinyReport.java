@@ -13,6 +13,7 @@ import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
@@ -145,8 +146,8 @@ public record ScrutinyReport(
       List<String> recommendations) {
     String period = LondonTime.format(report.from()) + " to " + LondonTime.format(report.to());
     List<Section.Line> totals = new ArrayList<>();
-    totals.add(
-        new Section.Line(view.joint().isPresent() ? "Period" : "Referrals received", period));
+    boolean joint = view.joint().isPresent();
+    totals.add(new Section.Line(joint ? "Period" : "Referrals received", period));
     if (report.answers().get(ScrutinyAuditEvent.TOTALS) instanceof Value.Rows rows) {
       rows.rows()
           .forEach(
@@ -164,8 +165,12 @@ public record ScrutinyReport(
         period,
         List.of(
             new Section("Sample and results", totals),
-            Section.of("Findings", paragraphs(findings), NONE),
-            Section.of("Conclusions", paragraphs(conclusions), NOT_WRITTEN),
+            Section.of(
+                joint ? "Findings in " + placeOf(view) : "Findings", paragraphs(findings), NONE),
+            Section.of(
+                joint ? "Conclusions, for every board" : "Conclusions",
+                paragraphs(conclusions),
+                NOT_WRITTEN),
             Section.of(
                 "Recommendations",
                 IntStream.range(0, recommendations.size())
@@ -229,6 +234,26 @@ public record ScrutinyReport(
     return audit.joint().map(joint -> new FigureWords(joint.figure()));
   }
 
+  /** Returns the name of its figure's audit, or else of its type. */
+  public String title() {
+    return figure().map(FigureWords::title).orElse(audit.type().name());
+  }
+
+  private static String placeOf(ScrutinyAuditView audit) {
+    return PartnershipFigures.shortName(audit.caller().framework().name());
+  }
+
+  private Optional<SectionedDocument.Section> comparison() {
+    return otherVerdicts()
+        .map(
+            others ->
+                new VerdictComparison(placeOf(audit), ownVerdicts().orElse(Verdicts.NONE), others))
+        .map(
+            compared ->
+                SectionedDocument.Section.headed("comparison", "Comparison")
+                    .with(compared.chart().toPassages()));
+  }
+
   /** Returns the auditor's views in this partnership; empty if the report has no such totals. */
   public Optional<Verdicts> ownVerdicts() {
     return counts(WorksheetTotals.AGREED, WorksheetTotals.PARTLY_AGREED, WorksheetTotals.DISAGREED);
@@ -275,6 +300,7 @@ public record ScrutinyReport(
     if (verdicts().isPresent()) {
       Collections.reverse(outline);
     }
+    comparison().ifPresent(outline::add);
     for (String id : IDS) {
       Section section = section(id);
       outline.add(
@@ -297,7 +323,7 @@ public record ScrutinyReport(
   /** Returns the report as its page and its downloads show it, without its empty sections. */
   public SectionedDocument document() {
     return new SectionedDocument(
-        audit.type().name(),
+        title(),
         List.of(byline()),
         outline().stream().filter(section -> !section.passages().isEmpty()).toList());
   }
@@ -317,7 +343,7 @@ public record ScrutinyReport(
                         .collect(Collectors.joining())
                     : ""));
     if (section.id().equals(PURPOSE)) {
-      gaps.addAll(PrintGaps.around(letterhead, Stream.of(audit.type().name(), byline())));
+      gaps.addAll(PrintGaps.around(letterhead, Stream.of(title(), byline())));
     }
     return gaps;
   }
@@ -459,8 +485,6 @@ public record ScrutinyReport(
             letterhead)
         .styled(
             new ReportStyle(
-                period,
-                audit.caller().framework().name() + ": " + audit.type().name(),
-                Optional.empty()));
+                period, audit.caller().framework().name() + ": " + title(), Optional.empty()));
   }
 }
