@@ -29,7 +29,7 @@ public record SampleForm(Framework framework) {
       Control.date("from", "The start date").required("Enter the start date");
   private static final Control<LocalDate> TO =
       Control.date("to", "The end date").required("Enter the end date");
-  private static final Control<Integer> SIZE =
+  static final Control<Integer> SIZE =
       Control.text("size")
           .required(INVALID_SIZE)
           .check(text -> text.matches("[0-9]{1,6}"), INVALID_SIZE)

@@ -165,7 +165,7 @@ public class ScrutinyAuditController extends AbstractPageController {
         .submit(
             sent.is("do", "conflict") ? withSaved(sheet, sent) : sent,
             options -> audits.execute(user(), reference, command, options),
-            url(sheet.audit()) + (reveals ? "/worksheets/" + position : ""),
+            reveals ? url(sheet.audit()) + "/worksheets/" + position : home(sheet.audit()).href(),
             reveals ? FlashMessage.OUTCOME_REVEALED : FlashMessage.RECORDED);
   }
 
@@ -196,8 +196,14 @@ public class ScrutinyAuditController extends AbstractPageController {
   }
 
   static Page below(ScrutinyAuditView audit, String title) {
-    return WorkspaceUrls.page(audit.caller(), title, Link.to(title(audit), url(audit)));
+    return WorkspaceUrls.page(audit.caller(), title, home(audit));
   }
+
+  /** Returns the page that its author works from, which for a part is its joint audit's. */
+  private static Link home(ScrutinyAuditView audit) {
+    return JointAuditUrls.of(audit).orElseGet(() -> Link.to(title(audit), url(audit)));
+  }
+
 
   private static String title(ScrutinyAuditView audit) {
     return audit.type().name() + " " + audit.reference();

@@ -1,15 +1,20 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 
 /** View model of the audits, tasks and recommendations of one or more partnerships. */
-public record ScrutinyAuditListPage(List<Group> groups) {
+public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
 
   /** One partnership. */
   public record Group(
@@ -44,7 +49,33 @@ public record ScrutinyAuditListPage(List<Group> groups) {
 
   static ScrutinyAuditListPage of(List<ScrutinyWorkspace> workspaces, LocalDate today) {
     return new ScrutinyAuditListPage(
-        workspaces.stream().map(workspace -> group(workspace, today)).toList());
+        joint(workspaces), workspaces.stream().map(workspace -> group(workspace, today)).toList());
+  }
+
+  /** Returns one row for each joint audit, the newest first. */
+  private static List<Row> joint(List<ScrutinyWorkspace> workspaces) {
+    Map<Link, List<ScrutinyAuditView>> parts = new LinkedHashMap<>();
+    workspaces.stream()
+        .flatMap(workspace -> workspace.audits().stream())
+        .sorted(Comparator.comparing(ScrutinyAuditView::opened).reversed())
+        .forEach(
+            audit ->
+                JointAuditUrls.of(audit)
+                    .ifPresent(
+                        link -> parts.computeIfAbsent(link, any -> new ArrayList<>()).add(audit)));
+    return parts.entrySet().stream()
+        .map(joint -> jointRow(joint.getKey(), joint.getValue()))
+        .toList();
+  }
+
+  private static Row jointRow(Link link, List<ScrutinyAuditView> parts) {
+    long submitted = parts.stream().filter(part -> part.submitted().isPresent()).count();
+    return new Row(
+        link,
+        LondonTime.format(parts.get(0).opened()),
+        submitted == 0
+            ? "In progress in " + Plural.count(parts.size(), "partnership")
+            : "Submitted to " + submitted + " of " + Plural.count(parts.size(), "board"));
   }
 
   private static Group group(ScrutinyWorkspace workspace, LocalDate today) {
@@ -56,7 +87,7 @@ public record ScrutinyAuditListPage(List<Group> groups) {
             .map(
                 task ->
                     new Task(
-                        Link.to(task.name(), WorkspaceUrls.task(caller, task)),
+                        Link.to(task.name(), WorkspaceUrls.task(workspace, task)),
                         task.about(),
                         ScrutinyHomePage.due(task, today),
                         ScrutinyHomePage.colour(task, today),

@@ -2,6 +2,7 @@ package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
 import org.candour.application.assurance.scrutiny.FigureWords;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;
@@ -73,15 +74,27 @@ public record ScrutinyAuditPage(
 
   private static Row row(String url, ScrutinyAuditView.Case sampled) {
     return new Row(
-        sampled
-            .reference()
-            .map(reference -> Link.to(reference, url + "/worksheets/" + sampled.position()))
-            .orElse(Link.to("A case that you can no longer audit", "")),
+        worksheet(url, sampled.reference(), sampled.position()),
         sampled.state().label(),
-        switch (sampled.state()) {
-          case COMPLETED -> "green";
-          case IN_PROGRESS, BLIND -> "blue";
-          case NOT_STARTED, LEFT_OUT -> "grey";
-        });
+        colour(sampled.state()));
+  }
+
+  static Link worksheet(String auditUrl, Optional<String> reference, int position) {
+    return reference
+        .map(found -> Link.to(found, auditUrl + "/worksheets/" + position))
+        .orElse(Link.to("A case that you can no longer audit", ""));
+  }
+
+  static String colour(ScrutinyAuditView.CaseState state) {
+    return switch (state) {
+      case COMPLETED -> "green";
+      case IN_PROGRESS, BLIND -> "blue";
+      case NOT_STARTED, LEFT_OUT -> "grey";
+    };
+  }
+
+  /** Returns the page of the joint audit that this is part of, for its author. */
+  public Optional<Link> joint() {
+    return JointAuditUrls.of(audit);
   }
 }

@@ -4,6 +4,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
@@ -12,6 +13,7 @@ import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.rule.Plural;
+import org.candour.web.common.Link;
 import org.candour.web.common.sections.PassageView;
 import org.candour.web.common.sections.RecommendationFields;
 import org.candour.web.common.sections.SectionEditor;
@@ -39,7 +41,7 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
     List<SectionEditor.Entry> outline = outline(report);
     ScrutinyAuditView.Work work = work(report);
     boolean listed = id.equals(ScrutinyReport.RECOMMENDATIONS);
-    boolean written = HINTS.containsKey(id);
+    boolean written = isWrittenHere(report, id);
     SectionEditor.Open open =
         new SectionEditor.Open(
             id,
@@ -58,6 +60,17 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
             Map.of());
     return new ScrutinyEditorPage(
         report, listed ? editor.listing(new RecommendationFields(work.recommendations())) : editor);
+  }
+
+  /** The conclusions of a joint audit are written once, on its own page. */
+  private static boolean isWrittenHere(ScrutinyReport report, String id) {
+    return HINTS.containsKey(id)
+        && !(id.equals(ScrutinyReport.CONCLUSIONS) && report.audit().joint().isPresent());
+  }
+
+  /** Returns the page of the joint audit that the report is part of. */
+  public Optional<Link> joint() {
+    return JointAuditUrls.of(report.audit());
   }
 
   static List<SectionEditor.Entry> outline(ScrutinyReport report) {
@@ -80,7 +93,9 @@ public record ScrutinyEditorPage(ScrutinyReport report, SectionEditor editor) {
     ScrutinyAuditView.Work work = work(report);
     return new ScrutinyAuditCommand.SaveScrutinyReport(
         id.equals(ScrutinyReport.FINDINGS) ? text : work.findings().asMarkdown(),
-        id.equals(ScrutinyReport.CONCLUSIONS) ? text : work.conclusions().asMarkdown(),
+        id.equals(ScrutinyReport.CONCLUSIONS) && isWrittenHere(report, id)
+            ? text
+            : work.conclusions().asMarkdown(),
         id.equals(ScrutinyReport.RECOMMENDATIONS)
             ? input.recommendations().orElse(work.recommendations())
             : work.recommendations(),

@@ -141,7 +141,7 @@ public record ScrutinyHomePage(
             : "In the last 12 months, "
                 + String.join(". ", timeliness.stream().map(PolicyWords.Share::sentence).toList())
                 + ".",
-        next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
+        next.map(task -> Link.to(task.name(), WorkspaceUrls.task(workspace, task)))
             .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),
         next.map(task -> due(task, today)).orElse("Nothing due"),
         next.map(task -> colour(task, today)).orElse("grey"),

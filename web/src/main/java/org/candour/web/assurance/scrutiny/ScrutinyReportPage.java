@@ -1,9 +1,11 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.assurance.scrutiny.ScrutinyReport;
 import org.candour.application.common.sections.SectionedDocument;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.sections.PassageView;
 
@@ -21,6 +23,11 @@ public record ScrutinyReportPage(ScrutinyReport report, String url, long revisio
   public String download(String format) {
     return WorkspaceUrls.audit(report.audit().caller(), report.audit().reference())
         + Urls.of("download", format);
+  }
+
+  /** Returns the page of the joint audit that it is part of, for its author. */
+  public Optional<Link> joint() {
+    return JointAuditUrls.of(report.audit());
   }
 
   static ScrutinyReportPage of(ScrutinyReport report) {

@@ -77,10 +77,18 @@ public final class WorkspaceUrls {
     return base(caller) + ScrutineerMenu.DIARY;
   }
 
-  static String task(Caller caller, ScrutinyWorkspace.Task task) {
+    static String task(ScrutinyWorkspace workspace, ScrutinyWorkspace.Task task) {
+    Caller caller = workspace.caller();
+
     return switch (task.kind()) {
       case BEGIN_AUDIT -> ScrutineerMenu.AUDITS;
-      case AUDIT -> audit(caller, task.target());
+      case AUDIT ->
+          workspace.audits().stream()
+              .filter(audit -> audit.reference().equals(task.target()))
+              .flatMap(audit -> JointAuditUrls.of(audit).stream())
+              .findFirst()
+              .map(Link::href)
+              .orElseGet(() -> audit(caller, task.target()));
       case DIARY -> diary(caller);
       case DUTY -> base(caller) + Urls.of("duties", task.target());
       case CASE -> CaseHeader.url(caller, task.target());

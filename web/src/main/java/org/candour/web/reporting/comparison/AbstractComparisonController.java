@@ -53,7 +53,7 @@ public abstract class AbstractComparisonController extends AbstractController {
             .or(() -> compare.apply(Comparison.Choice.of(Comparison.ALL_TYPES))));
   }
 
-  private Comparison.Choice choice() {
+  protected Comparison.Choice choice() {
     return new Comparison.Choice(year.isEmpty() ? received : year, years, type);
   }
 

@@ -38,8 +38,8 @@ public record ComparisonPage(
     return new ComparisonPage(
         filter,
         List.of(
-            ChartCard.of(charts.get(0)),
-            ChartCard.of(charts.get(1), late),
+            ChartCard.of(charts.get(0), AuditLinks.ofOutcomes(comparison, filter)),
+            ChartCard.of(charts.get(1), AuditLinks.withLate(late, comparison, filter)),
             ChartCard.of(charts.get(2)),
             ChartCard.of(charts.get(3))),
         ChartCard.of(
