@@ -414,7 +414,7 @@ record CanaryScenarios(DemoUsers users) {
     steps.confirmMinutes();
     steps.scrutinise();
     steps.agreeActions("council");
-    opened.storeEach(steps::returnReport, steps::audit);
+    opened.storeEach(steps::returnReport, steps::audit, steps::auditJointly);
     steps.finish();
     JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
     opened.remember("draft", draft.at("/draft/draft").asText());

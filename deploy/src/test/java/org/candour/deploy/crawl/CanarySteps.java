@@ -497,6 +497,14 @@ record CanarySteps(CanaryCase subject) {
     subject.remember("sample", drawn.at("/sample/place").asText());
   }
 
+    /** Samples the decided case for a joint audit, whose conclusions stay a draft. */
+  void auditJointly() {
+    JointAuditSetup joint = new JointAuditSetup(subject.user(SCRUTINEER));
+    String id = joint.draw(subject.id("partnership"));
+    joint.conclude(id, subject.disclosures().word(Canary.DRAFT_AUDIT_REPORT));
+    subject.remember("joint audit", id);
+  }
+
   /** Audits the decided case blind, replaces each draft, submits the report and writes a diary. */
   void audit() {
     String audits = subject.api() + "/scrutiny/audits";

@@ -100,6 +100,8 @@ class IsolationIT {
   private final Map<String, CrawlUser> tooLate = new HashMap<>();
   private final Map<DemoSignInClient.Person, CrawlUser> apiUsers = new HashMap<>();
   private final Map<String, Map<String, String>> shared = new HashMap<>();
+  private String jointAudit = "";
+
 
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
@@ -120,7 +122,12 @@ class IsolationIT {
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
     door = DemoSignInClient.of(http, address);
+        // In the fictional partnerships, so that the crawled ones' own audits stay as they are.
+    jointAudit =
+        new JointAuditSetup(signIn("the scrutineer", "mk-together", "imran-qureshi"))
+            .draw("wrenfield", "carrowby");
     miltonKeynes = made("mk-together");
+
     dudley = made("dudley");
     Tenant spareKent =
         tenant(
@@ -215,6 +222,8 @@ class IsolationIT {
         new HashMap<>(
             TenantTestData.laterStages(unitOf(partnership), CrawlSetupScripts.of(partnership)));
     values.putAll(TenantTestData.policyWork(unitOf(drafting), drafting));
+    values.putAll(JointAuditSetup.values(jointAudit));
+
     return values;
   }
 

@@ -300,6 +300,9 @@ final class OwnTenantCrawl {
     if (route.equals("/p/{partnership}/scrutiny/samples")) {
       return redirected("/history/removal$", "/scrutiny/samples");
     }
+        if (route.equals("/scrutiny/joint/{joint}")) {
+      return redirected("(/scrutiny/joint/[^/]+)/conclusions$", "$1");
+    }
     if (route.endsWith("/policy/draft/checks")) {
       return redirected("/draft/merge$", "/draft/checks");
     }
