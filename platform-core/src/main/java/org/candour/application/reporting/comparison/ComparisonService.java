@@ -49,10 +49,14 @@ public record ComparisonService(QueryRunner queries) {
     return compare(callers(queries.signedIn(person), Caller::scrutinises), choice);
   }
 
+  /** Whether someone may read their own partnership's figures, and its list of exceptions. */
+  public static boolean isOpenTo(Caller caller) {
+    return caller.scrutinises() || caller.inBusinessUnit();
+  }
+
   /** Returns the figures of one partnership alone, which its business unit may also read. */
   public Optional<Comparison> compare(TenantUser user, Comparison.Choice choice) {
-    return compare(
-        callers(List.of(user), caller -> caller.scrutinises() || caller.inBusinessUnit()), choice);
+    return compare(callers(List.of(user), ComparisonService::isOpenTo), choice);
   }
 
   /**

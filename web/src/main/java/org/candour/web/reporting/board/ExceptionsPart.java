@@ -6,6 +6,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.board.ExceptionBlocks;
 import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperLayout;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.document.write.pdf.Passage;
 
@@ -40,7 +41,7 @@ public record ExceptionsPart(
                         List.of(),
                         block.note()))
             .toList(),
-        caller.scrutinises() || caller.inBusinessUnit());
+        ComparisonService.isOpenTo(caller));
   }
 
   public boolean isShown() {
