@@ -51,10 +51,10 @@ import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;
 
 /** Test fixture: one scrutineer's joint audits, on a copy of some partnerships. */
-record JointAuditFixture(DemoFixture demo) {
-  static final PersonId IMRAN = new PersonId("imran-qureshi");
+public record JointAuditFixture(DemoFixture demo) {
+  public static final PersonId IMRAN = new PersonId("imran-qureshi");
   static final CommandOptions NOW = CommandOptions.now();
-  static final Comparison.Choice ALL = Comparison.Choice.of(Comparison.ALL_TYPES);
+  public static final Comparison.Choice ALL = Comparison.Choice.of(Comparison.ALL_TYPES);
   private static final String RETENTION =
       """
       retention:
@@ -63,24 +63,24 @@ record JointAuditFixture(DemoFixture demo) {
       """;
   private static final PartnershipId WRENFIELD = new PartnershipId("wrenfield");
 
-  JointAuditService joint() {
+  public JointAuditService joint() {
     return demo.casework.jointAudits();
   }
 
-  ScrutinyAuditService audits() {
+  public ScrutinyAuditService audits() {
     return demo.casework.scrutinyAudits();
   }
 
-  static TenantUser scrutineer(String partnership) {
+  public static TenantUser scrutineer(String partnership) {
     return new TenantUser(new PartnershipId(partnership), IMRAN);
   }
 
-  static TenantUser manager(String partnership) {
+  public static TenantUser manager(String partnership) {
     return new TenantUser(new PartnershipId(partnership), new PersonId("carys-holloway"));
   }
 
   /** Opens a partnership from the template, in which no further action was taken for each child. */
-  void open(String id, String name, List<String> children) {
+  public void open(String id, String name, List<String> children) {
     PartnershipId partnership = new PartnershipId(id);
     LocalDate since = demo.clock.today().minusYears(1);
     var parameters =
@@ -133,7 +133,7 @@ record JointAuditFixture(DemoFixture demo) {
             NOW);
   }
 
-  JointAuditView view(String id) {
+  public JointAuditView view(String id) {
     return joint().view(IMRAN, id).orElseThrow();
   }
 
@@ -141,7 +141,7 @@ record JointAuditFixture(DemoFixture demo) {
     return audits().execute(part.caller().user(), part.audit().reference(), command, NOW);
   }
 
-  Outcome<ScrutinyAuditView> saveWorksheet(
+  public Outcome<ScrutinyAuditView> saveWorksheet(
       JointAuditView.Part part, int position, String verdict, String text) {
     Map<String, Value> answers = new HashMap<>();
     for (PathwayQuestion question : ScrutinyRules.worksheet(part.audit().type())) {
@@ -159,7 +159,7 @@ record JointAuditFixture(DemoFixture demo) {
   }
 
   /** Completes each worksheet with this verdict, and a word that only its partnership has. */
-  void complete(JointAuditView.Part part, String verdict) {
+  public void complete(JointAuditView.Part part, String verdict) {
     for (JointAuditView.Row row : part.rows()) {
       if (row.reference().isPresent()) {
         requireSuccess(saveWorksheet(part, row.position(), verdict, canary(part)));
@@ -179,7 +179,7 @@ record JointAuditFixture(DemoFixture demo) {
     return joint().submit(IMRAN, id, view(id).revision(), NOW);
   }
 
-  ScrutinyReport report(JointAuditView.Part part) {
+  public ScrutinyReport report(JointAuditView.Part part) {
     return audits().report(part.caller().user(), part.audit().reference()).orElseThrow();
   }
 
