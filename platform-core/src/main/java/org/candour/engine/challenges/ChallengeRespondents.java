@@ -11,7 +11,6 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
@@ -76,7 +75,7 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
 
   /**
    * Returns who would answer a disagreement with a decision. The business unit does if the auditor
-   * made it, or if no one person in the role can open the case.
+   * made it, or if no one person holds the role.
    */
   public Decider decider(ReviewStepKey decision, Optional<PersonId> auditor) {
     ReviewStatus review = assessment.review(decision.review()).orElseThrow();
@@ -102,7 +101,6 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
         .filter(holders::contains)
         .or(() -> holders.size() == 1 ? Optional.of(holders.get(0)) : Optional.empty())
         .filter(person -> !auditor.equals(Optional.of(person)) && !authority.isBusinessUnit(person))
-        .filter(person -> new AccessRules(caseFile, assessment).of(person).open())
         .map(person -> new Decider(owner.displayText(), Optional.of(person)))
         .orElse(Decider.BUSINESS_UNIT);
   }

@@ -1,6 +1,7 @@
 package org.candour.engine.challenges;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -15,5 +16,10 @@ public record Decider(String name, Optional<PersonId> person) {
   /** Whether the business unit records the answer for a group. */
   public boolean isGroup() {
     return person.isEmpty() && !equals(BUSINESS_UNIT);
+  }
+
+  /** Returns the business unit instead of a person who cannot open the case. */
+  public Decider among(Predicate<PersonId> canOpen) {
+    return person.filter(canOpen.negate()).isPresent() ? BUSINESS_UNIT : this;
   }
 }

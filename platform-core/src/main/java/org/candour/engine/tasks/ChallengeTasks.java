@@ -6,6 +6,7 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.challenges.Challenge;
@@ -26,7 +27,10 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
   private Task task(Challenge challenge) {
     ChallengeRespondents respondents = ChallengeRespondents.in(caseFile, assessment);
     if (challenge.isDisagreement()) {
-      Decider decider = respondents.decider(challenge);
+      Decider decider =
+          respondents
+              .decider(challenge)
+              .among(person -> new AccessRules(caseFile, assessment).of(person).open());
       String subject =
           (challenge.isFromPanel() ? "the national Panel’s" : "the scrutineer’s")
               + " disagreement with the decision";

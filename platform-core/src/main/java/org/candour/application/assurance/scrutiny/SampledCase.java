@@ -20,6 +20,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.challenges.ChallengeRespondents;
 import org.candour.engine.challenges.Decider;
@@ -184,7 +185,8 @@ record SampledCase(
   /** Returns who would have to answer that challenge. */
   Decider decider() {
     return ChallengeRespondents.in(loaded.caseFile(), loaded.assessment())
-        .decider(decided(), Optional.of(request.person()));
+        .decider(decided(), Optional.of(request.person()))
+        .among(person -> new AccessRules(loaded.caseFile(), loaded.assessment()).of(person).open());
   }
 
   /** A review that opened already decided has its decision in an earlier review. */

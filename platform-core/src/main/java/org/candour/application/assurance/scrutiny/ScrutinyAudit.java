@@ -79,6 +79,15 @@ record ScrutinyAudit(
         .reduce((earlier, later) -> later);
   }
 
+  /**
+   * Returns the references in the latest sample, whoever drew it. Its report names some of them.
+   */
+  List<String> drawn() {
+    return latest(ScrutinyAuditEvent.ScrutinySampleTaken.class)
+        .map(entry -> ((ScrutinyAuditEvent.ScrutinySampleTaken) entry.event()).drawn())
+        .orElse(List.of());
+  }
+
   Optional<JournalEntry> submission() {
     return latest(ScrutinyAuditEvent.ScrutinyReportSubmitted.class);
   }

@@ -190,15 +190,7 @@ public record ScrutinyReport(
     if (!(report.answers().get(ScrutinyAuditEvent.CHALLENGED) instanceof Value.Rows challenged)) {
       return List.of();
     }
-    List<String> drawn =
-        audit
-            .opened()
-            .journal()
-            .entries()
-            .active(ScrutinyAuditEvent.ScrutinySampleTaken.class)
-            .reduce((earlier, later) -> later)
-            .map(ScrutinyAuditEvent.ScrutinySampleTaken::drawn)
-            .orElse(List.of());
+    List<String> drawn = audit.drawn();
     List<Section.Line> lines = new ArrayList<>();
     for (int position = 1; position <= drawn.size(); position++) {
       for (Map<String, Value> row : challenged.rows()) {
