@@ -19,6 +19,7 @@ import org.jsoup.nodes.Element;
 record FormFiller(Story story, InstantSource clock, Supplier<String> outsider, boolean thorough) {
 
   private static final String SKIP = "skip";
+  private static final int GENERATION = 25;
   private static final AtomicInteger NAMES = new AtomicInteger();
   private static final List<String> SYLLABLES =
       List.of("bar", "cov", "dil", "fen", "gur", "hal", "jex", "kim", "lod", "mur", "nap", "quin");
@@ -107,7 +108,7 @@ record FormFiller(Story story, InstantSource clock, Supplier<String> outsider, b
     LocalDate today = LondonTime.dayOf(clock.instant());
     LocalDate day =
         told.equals("birth")
-            ? today.minusYears(story.age()).minusMonths(2)
+            ? today.minusYears(ageFor(question)).minusMonths(2)
             : today.plusDays(Integer.parseInt(told.split(" at ", -1)[0]));
     List<Element> parts = question.controls();
     parts.get(0).val(Integer.toString(day.getDayOfMonth()));
@@ -116,6 +117,14 @@ record FormFiller(Story story, InstantSource clock, Supplier<String> outsider, b
     if (parts.size() > 3 && told.contains(" at ")) {
       parts.get(3).val(told.substring(told.indexOf(" at ") + 4));
     }
+  }
+
+  /** A relative is a generation older than the subject, because a child is owed no contact. */
+  private int ageFor(Question birth) {
+    boolean ofRelative =
+        Form.of(birth.first()).questions().stream()
+            .anyMatch(question -> question.label().equals("Relationship"));
+    return story.age() + (ofRelative ? GENERATION : 0);
   }
 
   private String text(Question question, String told) {
