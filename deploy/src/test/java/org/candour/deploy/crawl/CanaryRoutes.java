@@ -90,8 +90,8 @@ record CanaryRoutes(CanaryCase subject) {
           Map.entry("/people/account", "who={person}"),
           Map.entry("/people/reach", "who={person}"),
           Map.entry("/people/sessions", "who={person}"),
-                    Map.entry("/scrutiny/joint", "figure=outcome-no-further-action"),
-          Map.entry("/comparison",  "with=1"));
+          Map.entry("/scrutiny/joint", "figure=outcome-no-further-action"),
+          Map.entry("/comparison", "with=1"));
 
   /** A body that meets in public, in the partnerships that have it. */
   static final String PUBLIC_BODY = "csp";
@@ -192,7 +192,7 @@ record CanaryRoutes(CanaryCase subject) {
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
       case "subject" -> subject.ids("audit subject");
-            case "joint" -> subject.ids("joint audit");
+      case "joint" -> subject.ids("joint audit");
       case "form" -> List.of("referral");
       case "section" -> List.of(path.contains("/scrutiny/") ? "conclusions" : "analysis");
       case "letter" ->

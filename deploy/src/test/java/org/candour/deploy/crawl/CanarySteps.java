@@ -497,7 +497,7 @@ record CanarySteps(CanaryCase subject) {
     subject.remember("sample", drawn.at("/sample/place").asText());
   }
 
-    /** Samples the decided case for a joint audit, whose conclusions stay a draft. */
+  /** Samples the decided case for a joint audit, whose conclusions stay a draft. */
   void auditJointly() {
     JointAuditSetup joint = new JointAuditSetup(subject.user(SCRUTINEER));
     String id = joint.draw(subject.id("partnership"));

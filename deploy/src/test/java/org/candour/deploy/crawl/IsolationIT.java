@@ -102,7 +102,6 @@ class IsolationIT {
   private final Map<String, Map<String, String>> shared = new HashMap<>();
   private String jointAudit = "";
 
-
   @BeforeAll
   void make_something_of_everything_in_both() throws Exception {
     service = CrawledDemo.forIsolation();
@@ -122,7 +121,7 @@ class IsolationIT {
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
     door = DemoSignInClient.of(http, address);
-        // In the fictional partnerships, so that the crawled ones' own audits stay as they are.
+    // In the fictional partnerships, so that the crawled ones' own audits stay as they are.
     jointAudit =
         new JointAuditSetup(signIn("the scrutineer", "mk-together", "imran-qureshi"))
             .draw("wrenfield", "carrowby");

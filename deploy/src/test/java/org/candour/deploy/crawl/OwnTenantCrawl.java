@@ -300,7 +300,7 @@ final class OwnTenantCrawl {
     if (route.equals("/p/{partnership}/scrutiny/samples")) {
       return redirected("/history/removal$", "/scrutiny/samples");
     }
-        if (route.equals("/scrutiny/joint/{joint}")) {
+    if (route.equals("/scrutiny/joint/{joint}")) {
       return redirected("(/scrutiny/joint/[^/]+)/conclusions$", "$1");
     }
     if (route.endsWith("/policy/draft/checks")) {

@@ -3,8 +3,6 @@ package org.candour.web.cases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.PageEvents.stepDone;
 
-import org.candour.web.DeferringPolicy;
-import org.candour.domain.framework.Framework;
 import java.net.URI;
 import java.time.LocalDate;
 import java.util.List;
@@ -14,11 +12,13 @@ import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.application.work.home.ListedTask;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
+import org.candour.web.DeferringPolicy;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
 import org.junit.jupiter.api.DisplayName;
@@ -99,18 +99,22 @@ class NextTaskTest {
   }
 
   @Test
-void that_defers_a_decision_agencies_can_be_asked_for_more() {
-  Framework policy = DeferringPolicy.read();
-  CasePageFixture deferred = CasePageFixture.of(policy, policy.pathway("local").orElseThrow()).orElseThrow().with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")));
-  tasks = Optional.of(CaseTaskList.of(deferred.view()));
-  deferred.decide("decide", "defer");
-  Optional<CaseTaskList> after = Optional.of(CaseTaskList.of(deferred.view()));
+  void that_defers_a_decision_agencies_can_be_asked_for_more() {
+    Framework policy = DeferringPolicy.read();
+    CasePageFixture deferred =
+        CasePageFixture.of(policy, policy.pathway("local").orElseThrow())
+            .orElseThrow()
+            .with(new AgencyEvent.AgenciesNamed("review-1", Set.of("icb")));
+    tasks = Optional.of(CaseTaskList.of(deferred.view()));
+    deferred.decide("decide", "defer");
+    Optional<CaseTaskList> after = Optional.of(CaseTaskList.of(deferred.view()));
 
-  assertThat(leaving(after, FlashMessage.RECORDED).getPath()).endsWith("/questions");
-  assertThat(leaving(after, FlashMessage.RECORDED)).as("the next form").hasPath("/own-page");
-}
+    assertThat(leaving(after, FlashMessage.RECORDED).getPath()).endsWith("/questions");
+    assertThat(leaving(after, FlashMessage.RECORDED)).as("the next form").hasPath("/own-page");
+  }
 
-@Test void that_ends_the_users_access_home_confirms_it() {
+  @Test
+  void that_ends_the_users_access_home_confirms_it() {
     assertThat(leaving(Optional.empty(), FlashMessage.RETURN_SENT)).hasPath("/p/kent/work");
   }
 

@@ -44,14 +44,16 @@ record WorksheetTotals(
   /** Only reports that an earlier release submitted have this total. */
   static final String DECIDED_ON_TIME = "Decided within the time limit";
 
-  /** The totals that the summary or the comparison states, and that the table therefore leaves out. */
+  /**
+   * The totals that the summary or the comparison states, and that the table therefore leaves out.
+   */
   static final Set<String> SUMMARISED =
       Set.of(
           SAMPLE,
           AUDITED,
           AGREED,
           PARTLY_AGREED,
-                    DISAGREED,
+          DISAGREED,
           OTHERS_AGREED,
           OTHERS_PARTLY_AGREED,
           OTHERS_DISAGREED,

@@ -1,89 +1,130 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.domain.criteria.Value;
-import org.candour.engine.assessment.ReviewStatus;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ReportCommand;
-import org.candour.engine.tasks.PlanTasks;
-import org.junit.jupiter.api.DisplayName;
-import org.candour.persistence.OnDatabase;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import org.candour.application.common.command.ActionCommand;
-import org.candour.persistence.TestStore;
-import java.util.Optional;
-import org.candour.domain.time.LondonTime;
-import java.util.List;
-
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
-import static org.candour.application.PanelFixture.done;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.tasks.PlanTasks;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("Signing off a report with recommendations")
 class ReportAdoptionTest {
-private static final String AUDIT = "The hospital should audit discharges.";
-private static final String SHARE = "The police should share notices.";
+  private static final String AUDIT = "The hospital should audit discharges.";
+  private static final String SHARE = "The police should share notices.";
 
-private ReportFixture at;
+  private ReportFixture at;
 
-private void list(String... items) {
-long revision = at.view("manager").status().revision("analysis");
-done(at.execute("manager", new ReportCommand.SaveReportSection(REVIEW, "analysis", Optional.of("Visits were missed."), revision, Map.of(), true, Optional.of(List.of(items)))));
-}
+  private void list(String... items) {
+    long revision = at.view("manager").status().revision("analysis");
+    done(
+        at.execute(
+            "manager",
+            new ReportCommand.SaveReportSection(
+                REVIEW,
+                "analysis",
+                Optional.of("Visits were missed."),
+                revision,
+                Map.of(),
+                true,
+                Optional.of(List.of(items)))));
+  }
 
-private List<String> adopted() {
-return at.caseView().assessment().plan().recommendations().stream().map(made -> made.text().displayText()).toList();
-}
+  private List<String> adopted() {
+    return at.caseView().assessment().plan().recommendations().stream()
+        .map(made -> made.text().displayText())
+        .toList();
+  }
 
-private long tasks() {
-return at.caseView().tasks().stream().filter(shown -> shown.own() && shown.task().step().equals(PlanTasks.RECOMMENDATIONS)).count();
-}
+  private long tasks() {
+    return at.caseView().tasks().stream()
+        .filter(shown -> shown.own() && shown.task().step().equals(PlanTasks.RECOMMENDATIONS))
+        .count();
+  }
 
-@Test
-void adopts_each_once_and_gives_one_task_until_each_is_answered(TestStore db) {
-at = ReportFixture.on(db);
-list(AUDIT, "None");
-assertThat(adopted()).isEmpty();
-assertThat(at.signOff().outdated()).isFalse();
-assertThat(adopted()).containsExactly(AUDIT);
+  @Test
+  void adopts_each_once_and_gives_one_task_until_each_is_answered(TestStore db) {
+    at = ReportFixture.on(db);
+    list(AUDIT, "None");
+    assertThat(adopted()).isEmpty();
+    assertThat(at.signOff().outdated()).isFalse();
+    assertThat(adopted()).containsExactly(AUDIT);
 
-list(SHARE, AUDIT);
-at.signOff();
-assertThat(adopted()).containsExactly(AUDIT, SHARE);
-assertThat(tasks()).isOne();
+    list(SHARE, AUDIT);
+    at.signOff();
+    assertThat(adopted()).containsExactly(AUDIT, SHARE);
+    assertThat(tasks()).isOne();
 
-at.onCase("manager", new ActionCommand.AnswerRecommendation("recommendation-1", Response.MET_ANOTHER_WAY, Optional.of("It is audited already."), Optional.empty()));
-ReviewStatus review = at.view("manager").review();
-assertThat(tasks()).isOne();
-assertThat(review.with(List.of()).isFinished()).as("finished once no step is left").isFalse();
+    at.onCase(
+        "manager",
+        new ActionCommand.AnswerRecommendation(
+            "recommendation-1",
+            Response.MET_ANOTHER_WAY,
+            Optional.of("It is audited already."),
+            Optional.empty()));
+    ReviewStatus review = at.view("manager").review();
+    assertThat(tasks()).isOne();
+    assertThat(review.with(List.of()).isFinished()).as("finished once no step is left").isFalse();
 
-at.onCase("manager", new ActionCommand.AgreeActions(REVIEW, Optional.empty(), Optional.of("recommendation-2"), Optional.empty(),
-List.of(new ActionCommand.AgreeActions.Agreed("Share them.", "police", Optional.empty(), LondonTime.dayOf(at.decided().at().now()).plusDays(9)))));
-assertThat(tasks()).isZero();
-assertThat(at.view("manager").review().with(List.of()).isFinished()).isTrue();
-}
+    at.onCase(
+        "manager",
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.of("recommendation-2"),
+            Optional.empty(),
+            List.of(
+                new ActionCommand.AgreeActions.Agreed(
+                    "Share them.",
+                    "police",
+                    Optional.empty(),
+                    LondonTime.dayOf(at.decided().at().now()).plusDays(9)))));
+    assertThat(tasks()).isZero();
+    assertThat(at.view("manager").review().with(List.of()).isFinished()).isTrue();
+  }
 
-@Test
-void adopts_one_that_identifies_someone_by_its_number(TestStore db) {
-at = ReportFixture.on(db);
-at.onCase("manager", new FamilyCommand.AddRelative(Map.of("name", new Value.Text("Zinnia Quarrender"), "relationship", new Value.Choice("sister"))));
-list(AUDIT, "The school should support Zinnia Quarrender.");
-at.signOff();
+  @Test
+  void adopts_one_that_identifies_someone_by_its_number(TestStore db) {
+    at = ReportFixture.on(db);
+    at.onCase(
+        "manager",
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name",
+                new Value.Text("Zinnia Quarrender"),
+                "relationship",
+                new Value.Choice("sister"))));
+    list(AUDIT, "The school should support Zinnia Quarrender.");
+    at.signOff();
 
-assertThat(adopted().get(0)).isEqualTo(AUDIT);
-assertThat(adopted().get(1)).startsWith("See recommendation 2 in the").doesNotContain("Zinnia");
-}
+    assertThat(adopted().get(0)).isEqualTo(AUDIT);
+    assertThat(adopted().get(1)).startsWith("See recommendation 2 in the").doesNotContain("Zinnia");
+  }
 
-@Test
-void gives_no_task_for_a_recommendation_that_was_only_recorded(TestStore db) {
-at = ReportFixture.on(db);
-at.onCase("manager", new ActionCommand.AgreeActions(REVIEW, Optional.empty(), Optional.empty(), Optional.of(AUDIT), List.of()));
-list(AUDIT);
-at.signOff();
+  @Test
+  void gives_no_task_for_a_recommendation_that_was_only_recorded(TestStore db) {
+    at = ReportFixture.on(db);
+    at.onCase(
+        "manager",
+        new ActionCommand.AgreeActions(
+            REVIEW, Optional.empty(), Optional.empty(), Optional.of(AUDIT), List.of()));
+    list(AUDIT);
+    at.signOff();
 
-assertThat(adopted()).containsExactly(AUDIT);
-assertThat(tasks()).isZero();
-}
+    assertThat(adopted()).containsExactly(AUDIT);
+    assertThat(tasks()).isZero();
+  }
 }

@@ -204,7 +204,6 @@ public class ScrutinyAuditController extends AbstractPageController {
     return JointAuditUrls.of(audit).orElseGet(() -> Link.to(title(audit), url(audit)));
   }
 
-
   private static String title(ScrutinyAuditView audit) {
     return audit.type().name() + " " + audit.reference();
   }

@@ -1,8 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
 import java.util.List;
-import org.candour.application.assurance.scrutiny.FigureWords;
 import java.util.Optional;
+import org.candour.application.assurance.scrutiny.FigureWords;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ScrutinyAuditEvent;

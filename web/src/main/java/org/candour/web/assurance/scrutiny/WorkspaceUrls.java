@@ -77,7 +77,7 @@ public final class WorkspaceUrls {
     return base(caller) + ScrutineerMenu.DIARY;
   }
 
-    static String task(ScrutinyWorkspace workspace, ScrutinyWorkspace.Task task) {
+  static String task(ScrutinyWorkspace workspace, ScrutinyWorkspace.Task task) {
     Caller caller = workspace.caller();
 
     return switch (task.kind()) {

@@ -191,7 +191,11 @@ public class ActionController extends AbstractTaskController {
         Page.of(caller, MenuSection.ACTIONS, "Action " + view.number())
             .withBreadcrumbs(ActionsPage.link(caller))
             .withUnheld(unheld(view)),
-        ActionPage.of(view, agencies, view.isOwner() ? actionService.contact(user(), view.reference()) : Optional.empty(), LondonTime.dayOf(now())));
+        ActionPage.of(
+            view,
+            agencies,
+            view.isOwner() ? actionService.contact(user(), view.reference()) : Optional.empty(),
+            LondonTime.dayOf(now())));
   }
 
   private List<UnheldWarning> unheld(ActionView view) {

@@ -30,21 +30,31 @@ class ProposalAnswerPageTest {
   }
 
   @Test
-void warns_of_a_date_after_the_decision_is_due_even_with_no_meeting_booked() {
-CaseView view = CasePageFixture.advancedView(each -> AgencyReturn.in(each.assessment()).stream().anyMatch(owed -> decisionLimit(each, owed).isPresent()));
-AgencyReturn owed = AgencyReturn.in(view.assessment()).stream().filter(each -> decisionLimit(view, each).isPresent()).findFirst().orElseThrow();
-MoreTimeWarning.Limit limit = decisionLimit(view, owed).orElseThrow();
-MoreTimeWarning warning = MoreTimeWarning.of(view, owed);
+  void warns_of_a_date_after_the_decision_is_due_even_with_no_meeting_booked() {
+    CaseView view =
+        CasePageFixture.advancedView(
+            each ->
+                AgencyReturn.in(each.assessment()).stream()
+                    .anyMatch(owed -> decisionLimit(each, owed).isPresent()));
+    AgencyReturn owed =
+        AgencyReturn.in(view.assessment()).stream()
+            .filter(each -> decisionLimit(view, each).isPresent())
+            .findFirst()
+            .orElseThrow();
+    MoreTimeWarning.Limit limit = decisionLimit(view, owed).orElseThrow();
+    MoreTimeWarning warning = MoreTimeWarning.of(view, owed);
 
-assertThat(warning.forDate(limit.day().plusDays(1))).contains(limit.task());
-assertThat(warning.forDate(limit.day())).doesNotContain(limit.task());
-}
+    assertThat(warning.forDate(limit.day().plusDays(1))).contains(limit.task());
+    assertThat(warning.forDate(limit.day())).doesNotContain(limit.task());
+  }
 
-private static Optional<MoreTimeWarning.Limit> decisionLimit(CaseView view, AgencyReturn owed) {
-return MoreTimeWarning.of(view, owed).limits().stream().filter(MoreTimeWarning.Limit::decision).findFirst();
-}
+  private static Optional<MoreTimeWarning.Limit> decisionLimit(CaseView view, AgencyReturn owed) {
+    return MoreTimeWarning.of(view, owed).limits().stream()
+        .filter(MoreTimeWarning.Limit::decision)
+        .findFirst();
+  }
 
-private static String askedUntil(LocalDate day) {
+  private static String askedUntil(LocalDate day) {
     CaseView view =
         CasePageFixture.advancedView(each -> !AgencyReturn.in(each.assessment()).isEmpty());
     AgencyReturn owed = AgencyReturn.in(view.assessment()).get(0);
