@@ -144,10 +144,15 @@ final class BudgetPartnership implements AutoCloseable {
     }
   }
 
-  /** Indexes each case as if it had an exception, and the board had never met to hear of it. */
+  /**
+   * Indexes each case as if it had an exception and a dropped action, and the board had never met
+   * to hear of them.
+   */
   private void makeEveryCaseNewToTheBoard() throws SQLException {
     try (Connection connection = database.connect()) {
-      PartnershipCopier.execute(connection, "update case_summary set exception_on = '2026-06-10'");
+      PartnershipCopier.execute(
+          connection,
+          "update case_summary set exception_on = '2026-06-10', dropped_on = '2026-06-10'");
     }
   }
 

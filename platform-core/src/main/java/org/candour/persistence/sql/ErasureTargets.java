@@ -61,7 +61,7 @@ public record ErasureTargets(Sql sql) {
           Map.entry("draft_revision", "a policy that is being written, with its examples"),
           Map.entry("calendar", "closure days"),
           Map.entry("review_case", "its listing holds ids, codes and dates"),
-          Map.entry("board_figures", "counts and names from the framework"),
+          Map.entry("board_figures", "counts, case ids and names from the framework"),
           Map.entry("case_summary", "dates, ids and names from the framework"),
           Map.entry("past_review", "removed whole, by itself or with the case that continues it"),
           Map.entry("past_item", "removed singly, or with its past review"),

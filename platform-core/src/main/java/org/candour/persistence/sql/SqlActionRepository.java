@@ -105,6 +105,34 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   }
 
   @Override
+  public List<ActionItem> withKeys(
+      PartnershipId partnership, ActionAccessScope scope, List<Key> keys) {
+    List<ActionItem> found = new ArrayList<>();
+    for (List<Key> batch : Sql.batches(keys)) {
+      List<Object> values = new ArrayList<>();
+      String assigned = assignedToCaller(scope, values);
+      values.add(partnership.value());
+      StringJoiner any = new StringJoiner(" or ", "(", ")");
+      for (Key key : batch) {
+        any.add("a.case_id = ? and a.action = ?");
+        values.addAll(List.of(key.caseId(), key.action()));
+      }
+      found.addAll(
+          sql.query(
+              SELECT
+                  + assigned
+                  + " as theirs from case_action a force index (primary)"
+                  + CASE
+                  + " where a.partnership = ? and "
+                  + any
+                  + visibilityCondition(partnership, scope, values),
+              SqlActionRepository::row,
+              values));
+    }
+    return found;
+  }
+
+  @Override
   public List<ActionItem> owned(PartnershipId partnership, ActionAccessScope scope, int maximum) {
     if (scope.agencies().isEmpty()) {
       return List.of();

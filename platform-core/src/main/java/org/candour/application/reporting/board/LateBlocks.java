@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ import org.candour.application.reporting.late.LateTask;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
+import org.candour.engine.summary.ActionSummary;
 
 /**
  * Drafts the board paper's verdict and its lists of late work.
@@ -63,8 +65,10 @@ public record LateBlocks(
             new PaperBlock(
                 PaperBlock.Kind.OWED_ACTIONS,
                 "Actions, by owner",
-                grouped(late.ofKind(LateItem.Kind.ACTION), item -> item.lead().owner())
-                    .flatMap(this::actions)
+                Stream.concat(
+                        grouped(late.ofKind(LateItem.Kind.ACTION), item -> item.lead().owner())
+                            .flatMap(this::actions),
+                        moreDropped())
                     .toList(),
                 ""))
         .filter(block -> block.kind() == PaperBlock.Kind.VERDICT || !block.lines().isEmpty())
@@ -173,6 +177,23 @@ public record LateBlocks(
                       overdue(task))
                   .linkedTo(oldest.path());
             });
+  }
+
+  private Stream<PaperBlock.Line> moreDropped() {
+    return new TreeMap<>(late.moreDropped())
+        .entrySet().stream()
+            .map(
+                owned ->
+                    PaperBlock.Line.of(
+                        List.of(),
+                        Plural.count(owned.getValue(), "action") + " not named here",
+                        "",
+                        "See the board paper.",
+                        ActionSummary.Status.CLOSED.label(),
+                        owned.getKey(),
+                        "",
+                        "",
+                        "No"));
   }
 
   private static String overdue(LateTask task) {

@@ -47,8 +47,13 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
    */
   List<PaperBlock> forBoard(boolean circulated) {
     StoredFigures.Year year = new StoredFigures(records()).year(summaries);
+    LateListQuery query = new LateListQuery(request);
+    LateList late =
+        circulated
+            ? query.forPaper(Optional.empty())
+            : query.forOverview(year.met(), year.dropped(), summaries);
     List<PaperBlock> paper =
-        forBoard(circulated, year.blocks(), ReportPeriod.yearTo(summaries.day()));
+        forBoard(circulated, late, year.blocks(), ReportPeriod.yearTo(summaries.day()));
     return year.exceptions().map(counts -> withExceptions(paper, counts)).orElse(paper);
   }
 
@@ -56,7 +61,9 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
   List<PaperBlock> forYear(ReportPeriod year) {
     PaperFigures figures = figures(year);
     return withExceptions(
-        forBoard(true, figures.blocks(), year), ExceptionCounts.of(figures.figures(), framework()));
+        forBoard(
+            true, new LateListQuery(request).forPaper(Optional.empty()), figures.blocks(), year),
+        ExceptionCounts.of(figures.figures(), framework()));
   }
 
   private List<PaperBlock> withExceptions(List<PaperBlock> paper, ExceptionCounts counts) {
@@ -69,16 +76,14 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
   }
 
   private List<PaperBlock> forBoard(
-      boolean circulated, List<PaperBlock> figures, ReportPeriod period) {
-    LateListQuery query = new LateListQuery(request);
+      boolean circulated, LateList late, List<PaperBlock> figures, ReportPeriod period) {
     Copy copy =
         new Copy(
             Optional.empty(),
             circulated,
             circulated ? "the person who made this copy" : "you",
             circulated && !new ReviewSummaryQuery(request).conflicts().isEmpty());
-    return whole(
-        copy, circulated ? query.forPaper(Optional.empty()) : query.forReader(), figures, period);
+    return whole(copy, late, figures, period);
   }
 
   /**

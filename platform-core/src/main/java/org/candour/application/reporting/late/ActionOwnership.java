@@ -20,9 +20,11 @@ public final class ActionOwnership {
 
   /** Returns the policy's name for the agency that owns it. */
   public static String name(ActionSummary action, Register register) {
-    return action.agency().isEmpty()
-        ? "No single agency"
-        : register.policyAgencyName(action.agency());
+    return name(action.agency(), register);
+  }
+
+  static String name(String agency, Register register) {
+    return agency.isEmpty() ? "No single agency" : register.policyAgencyName(agency);
   }
 
   /**

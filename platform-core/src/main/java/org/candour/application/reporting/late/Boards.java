@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.domain.body.MeetingProgramme;
@@ -81,16 +82,22 @@ public final class Boards {
    * paper. If there are several boards, each must have met.
    */
   public static Optional<LocalDate> lastMeeting(RequestContext request) {
-    return of(request.framework()).stream()
-        .map(body -> lastMeeting(request, body).orElse(LocalDate.MIN))
+    return lastMeeting(request.framework(), request.data(), request.today());
+  }
+
+  /** Returns the same, for no reader. */
+  public static Optional<LocalDate> lastMeeting(
+      Framework framework, PartnershipData data, LocalDate today) {
+    return of(framework).stream()
+        .map(body -> lastMeeting(body, data, today).orElse(LocalDate.MIN))
         .min(Comparator.naturalOrder())
         .filter(LocalDate.MIN::isBefore);
   }
 
-  private static Optional<LocalDate> lastMeeting(RequestContext request, String body) {
-    LocalDate today = request.today();
+  private static Optional<LocalDate> lastMeeting(
+      String body, PartnershipData data, LocalDate today) {
     List<JournalEntry> journal =
-        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+        data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
     return DutyHistory.in(body, journal, today).meetings().getOrDefault(body, List.of()).stream()
         .map(MeetingProgramme.Held::day)
         .filter(today::isAfter)

@@ -2,6 +2,9 @@ package org.candour.application.reporting.late;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +18,9 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.meetings.DueDuty;
+import org.candour.application.reporting.summary.DroppedActions;
 import org.candour.application.reporting.summary.PastReviewSummariser;
+import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
 import org.candour.domain.rule.Sentence;
@@ -30,10 +35,59 @@ import org.candour.engine.summary.ReviewSummary;
  */
 public record LateListQuery(RequestContext request) {
   private static final Set<HomeList> EVERY_LIST = Set.of(HomeList.values());
+  private static final int NEWEST_DROPPED = 3;
 
   /** Returns the list for a page. Each text is searched for the details of its own case. */
   public LateList forReader() {
     return list(Optional.empty(), SearchScope.Others.NONE);
+  }
+
+  /**
+   * Returns the list for a page that must cost the same however many actions have been dropped. It
+   * names the newest of them, and counts the rest.
+   *
+   * @param met when the board last met
+   * @param dropped all those since then
+   * @param active the cases that are active or late, which include any with a blind step
+   */
+  public LateList forOverview(
+      Optional<LocalDate> met, DroppedActions dropped, ReviewSummaries active) {
+    LocalDate since = met.orElse(LocalDate.EPOCH);
+    ReviewSummaryQuery summaries = new ReviewSummaryQuery(request);
+    Set<String> hidden = new HashSet<>(summaries.conflicts());
+    active.includingConflicts().stream()
+        .filter(row -> active.access(row) == ReviewSummaries.Access.CONFLICT)
+        .forEach(row -> hidden.add(row.subject()));
+    UnfinishedWork unfinished = summaries.readWithNewestDropped(hidden, since, NEWEST_DROPPED);
+    List<LateAction> newest =
+        actions(unfinished, Optional.of(since))
+            .filter(late -> late.standing() == LateItem.Standing.DROPPED)
+            .sorted(
+                Comparator.comparing((LateAction late) -> late.action().dropped().orElseThrow())
+                    .thenComparing(late -> late.review().subject())
+                    .thenComparing(LateAction::id)
+                    .reversed())
+            .limit(NEWEST_DROPPED)
+            .toList();
+    Map<String, Long> more = new HashMap<>();
+    dropped
+        .byAgency(hidden)
+        .forEach((agency, number) -> more.merge(owner(agency), number, Long::sum));
+    newest.forEach(
+        late ->
+            more.computeIfPresent(owner(late.action().agency()), (owner, number) -> number - 1));
+    more.values().removeIf(number -> number <= 0);
+    List<LateItem> items =
+        items(
+            unfinished,
+            Stream.concat(actions(unfinished, Optional.empty()), newest.stream()).toList(),
+            tasks(unfinished, DueDuty.rows(request), EVERY_LIST, Optional.empty()).toList(),
+            SearchScope.Others.NONE);
+    return new LateList(today(), met, items, more);
+  }
+
+  private String owner(String agency) {
+    return ActionOwnership.name(agency, request.framework().register());
   }
 
   /** Returns the list for the board or one group. Its text is searched for anyone in any case. */
@@ -75,7 +129,7 @@ public record LateListQuery(RequestContext request) {
   }
 
   private LateList list(Optional<String> group, SearchScope.Others others) {
-    record Row(LateWork work, LateWork.Wording wording) {}
+
     Optional<LocalDate> met = Boards.lastMeeting(request);
     Optional<LocalDate> droppedSince = Optional.of(met.orElse(LocalDate.EPOCH));
     UnfinishedWork unfinished = unfinished(EVERY_LIST, droppedSince);
@@ -84,6 +138,15 @@ public record LateListQuery(RequestContext request) {
         actions(unfinished, droppedSince)
             .filter(late -> group.map(body -> isReported(body, late, tasks)).orElse(true))
             .toList();
+    return new LateList(today(), met, items(unfinished, actions, tasks, others));
+  }
+
+  private List<LateItem> items(
+      UnfinishedWork unfinished,
+      List<LateAction> actions,
+      List<LateWork> tasks,
+      SearchScope.Others others) {
+    record Row(LateWork work, LateWork.Wording wording) {}
     LateSources sources = new LateSources(request, unfinished, others != SearchScope.Others.NONE);
     sources.read(actions);
     List<Row> rows =
@@ -93,10 +156,7 @@ public record LateListQuery(RequestContext request) {
     sources.logAccess();
     QuoteCheck check =
         new QuoteCheck(request, rows.stream().flatMap(row -> row.wording().quotes()), others);
-    return new LateList(
-        today(),
-        met,
-        rows.stream().map(row -> item(row.work(), row.wording(), sources, check)).toList());
+    return rows.stream().map(row -> item(row.work(), row.wording(), sources, check)).toList();
   }
 
   /** A report that lists a review hides none of its late work. */

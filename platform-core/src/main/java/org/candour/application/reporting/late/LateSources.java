@@ -15,6 +15,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastReview;
@@ -73,16 +74,17 @@ final class LateSources {
             .map(late -> List.of(late.review().subject(), late.id()))
             .collect(Collectors.toSet());
     if (!live.isEmpty()) {
-      boolean dropped =
-          actions.stream().anyMatch(late -> late.standing() == LateItem.Standing.DROPPED);
+      List<ActionRepository.Key> dropped =
+          actions.stream()
+              .filter(
+                  late -> !late.review().imported() && late.standing() == LateItem.Standing.DROPPED)
+              .map(late -> new ActionRepository.Key(late.review().subject(), late.id()))
+              .toList();
       new ActionAccessPolicy(request)
           .read(
-              ActionFilter.all()
-                  .in(
-                      state ->
-                          state.isOutstanding()
-                              || (dropped && state == ActionStatus.State.GIVEN_UP)),
-              row -> live.contains(List.of(row.caseId(), row.action())))
+              ActionFilter.all().in(ActionStatus.State::isOutstanding),
+              row -> live.contains(List.of(row.caseId(), row.action())),
+              dropped)
           .forEach((id, seen) -> plans.put(id, seen.plan()));
       request
           .repository(DisclosureRepository.class)

@@ -114,11 +114,24 @@ public record ReviewSummaryQuery(RequestContext request) {
    */
   public UnfinishedWork readUnfinished(
       Set<String> conflicts, boolean withHistory, Optional<LocalDate> droppedSince) {
+    return readUnfinished(
+        conflicts,
+        withHistory,
+        droppedSince.isPresent(),
+        droppedSince
+            .map(day -> repository().droppingSince(request.partnership(), day, Integer.MAX_VALUE))
+            .orElse(List.of()));
+  }
+
+  private UnfinishedWork readUnfinished(
+      Set<String> conflicts,
+      boolean withHistory,
+      boolean withDroppedImports,
+      List<SummaryRepository.CaseAndSummary> dropping) {
     Map<String, SummaryRepository.CaseAndSummary> found = new TreeMap<>();
     Stream.concat(
             repository().possiblyLate(request.partnership(), request.now()).stream(),
-            droppedSince.stream()
-                .flatMap(day -> repository().droppingSince(request.partnership(), day).stream()))
+            dropping.stream())
         .forEach(each -> found.put(each.inCase().id(), each));
     Map<String, CaseSummary> cases =
         projector()
@@ -126,8 +139,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     Set<String> hidden = hidden(cases, conflicts);
     List<PastReview> imported =
         withHistory
-            ? history()
-                .withLateActions(request.partnership(), request.today(), droppedSince.isPresent())
+            ? history().withLateActions(request.partnership(), request.today(), withDroppedImports)
             : List.of();
     PastReviewSummariser past = new PastReviewSummariser(request.data());
     return new UnfinishedWork(
@@ -139,13 +151,27 @@ public record ReviewSummaryQuery(RequestContext request) {
         imported.stream()
             .filter(
                 review -> review.continuedIn().filter(live -> hidden.contains(live.id())).isEmpty())
-            .map(
-                review ->
-                    review.withItems(
-                        review.items().stream().filter(item -> item.tracked().isEmpty()).toList()))
+            .map(ReviewSummaryQuery::withoutTrackedItems)
             .map(past::summarise)
             .toList(),
         () -> access(cases, imported, hidden));
+  }
+
+  /**
+   * Reads the same, with only the latest cases to drop an action and no imported action that was
+   * dropped.
+   */
+  public UnfinishedWork readWithNewestDropped(Set<String> conflicts, LocalDate since, int maximum) {
+    return readUnfinished(
+        conflicts,
+        true,
+        false,
+        repository().droppingSince(request.partnership(), since, maximum + conflicts.size()));
+  }
+
+  static PastReview withoutTrackedItems(PastReview review) {
+    return review.withItems(
+        review.items().stream().filter(item -> item.tracked().isEmpty()).toList());
   }
 
   /** The stage of a review could give away a step that is hidden until the reader takes theirs. */

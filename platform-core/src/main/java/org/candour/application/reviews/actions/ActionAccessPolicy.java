@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.projection.ActionProjector;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
@@ -16,6 +17,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.actions.ActionAccessScope;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessProfile;
@@ -85,11 +87,18 @@ public record ActionAccessPolicy(RequestContext request) {
         : Optional.empty();
   }
 
-  /** Reads some of the actions that {@link #list} finds, by case id, with nothing restricted. */
-  public Map<String, VisibleActions> read(ActionFilter filter, Predicate<ActionRow> wanted) {
+  /**
+   * Reads some of the actions that {@link #list} finds, and more by their keys. They are returned
+   * by case id, with nothing restricted.
+   */
+  public Map<String, VisibleActions> read(
+      ActionFilter filter, Predicate<ActionRow> wanted, List<ActionRepository.Key> more) {
     ListedActions listed = listed();
     return listed.read(
-        listed.matching(filter).stream().filter(item -> wanted.test(item.row())).toList());
+        Stream.concat(
+                listed.matching(filter).stream().filter(item -> wanted.test(item.row())),
+                listed.withKeys(more).stream())
+            .toList());
   }
 
   private Set<String> representedAgencies(Authority authority) {

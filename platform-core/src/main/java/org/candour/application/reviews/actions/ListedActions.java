@@ -62,6 +62,11 @@ final class ListedActions {
     return visible(repository().list(request.partnership(), scope, filter));
   }
 
+  /** Lists those of these actions that the caller may see. */
+  List<ActionItem> withKeys(List<ActionRepository.Key> keys) {
+    return visible(repository().withKeys(request.partnership(), scope, keys));
+  }
+
   /** Whether the caller has had an action of their own, or can see one that is not closed. */
   boolean any() {
     return !visible(repository().owned(request.partnership(), scope, SAMPLE)).isEmpty()
