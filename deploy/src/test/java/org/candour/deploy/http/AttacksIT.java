@@ -25,6 +25,11 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Hostile input")
 class AttacksIT extends AbstractHttpTestCase {
+  /**
+   * The name of a Java exception. Pages also use the word alone, for what went wrong in a review.
+   */
+  private static final Pattern EXCEPTION_CLASS = Pattern.compile("[A-Za-z.]Exception\\b");
+
   private static final DiscoveredRoutes PAGES = DiscoveredRoutes.of(new WebApplication(), "");
   private static final DiscoveredRoutes API = DiscoveredRoutes.of(new ApiApplication(), "/api");
 
@@ -368,7 +373,9 @@ class AttacksIT extends AbstractHttpTestCase {
     String body = answer.body();
     assertTrue(answer.status() < 500, () -> address + "\n" + answer);
     assertFalse(
-        body.contains("SQL syntax") || body.contains("mysql") || body.contains("Exception"),
+        body.contains("SQL syntax")
+            || body.contains("mysql")
+            || EXCEPTION_CLASS.matcher(body).find(),
         () -> address + "\n" + answer);
     if (parameter.equals("text") && path.matches("/api/partnerships/[^/]+/cases")) {
       assertTrue(body.contains("\"total\":0"), () -> address + "\n" + answer);
