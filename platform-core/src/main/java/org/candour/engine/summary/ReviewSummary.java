@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSpan;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.scrutiny.ReviewFigures;
 
 /**
@@ -208,7 +210,8 @@ public record ReviewSummary(
       return new Decision(option, label, concepts, day, doneOutside, change, name);
     }
 
-    Decision asAt(LocalDate end) {
+    /** Returns it with the outcome that it had at the end of a day, or else with its first. */
+    public Decision asAt(LocalDate end) {
       return change
           .filter(made -> made.day.isAfter(end))
           .map(made -> made.from.asAt(end))
@@ -278,6 +281,17 @@ public record ReviewSummary(
 
   public Optional<LocalDate> decided() {
     return decision.flatMap(Decision::day);
+  }
+
+  /** Whether an outstanding step is the one that made its decision, and so was sent back. */
+  public boolean isToDecideAgain(ReviewType pathway, Step outstanding) {
+    return decision.stream()
+        .flatMap(
+            made ->
+                ReviewOutcome.mainDecisions(pathway).stream()
+                    .filter(step -> step.option(made.option()).isPresent())
+                    .limit(1))
+        .anyMatch(step -> step.id().equals(outstanding.id()));
   }
 
   /** Whether it counts as a referral. A follow-on review is part of the referral that led to it. */

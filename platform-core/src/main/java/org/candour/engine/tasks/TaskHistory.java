@@ -28,7 +28,12 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
 
   Task applyTo(Task task) {
     StepStatus status = review.step(task.step()).orElseThrow();
-    Task dated = trigger(status.step()).map(task::arisingOn).orElse(task);
+    Task triggered = trigger(status.step()).map(task::arisingOn).orElse(task);
+    Task dated =
+        new ReopenedWork(caseFile.journal(), review)
+            .since(task, status.step())
+            .map(triggered::arisingOn)
+            .orElse(triggered);
     return noticeOnItsWay(task, status.step())
         .map(sent -> awaitingDelivery(dated, sent))
         .orElse(dated);

@@ -15,6 +15,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.scrutiny.ReviewFigures.Concern;
 import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.tasks.CaseTasks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,33 @@ class UnfinishedWorkTest {
   private static String describe(StepDeadline due) {
     return "%s %s, first %s"
         .formatted(due.state(), due.day().orElseThrow(), due.firstDay().orElseThrow());
+  }
+
+  private List<LocalDate> waitingSince(String step, String owner) {
+    return new CaseTasks(driver.caseFile(), driver.assessment())
+        .all().stream()
+            .filter(task -> task.step().equals(step) && task.owner().code().endsWith(owner))
+            .map(task -> task.timing().since())
+            .toList();
+  }
+
+  @Test
+  void a_finished_decision_waits_from_its_send_back_even_if_it_is_then_deferred() {
+    decide("none", "2026-03-09");
+    driver.on("2026-09-01").by("chair").does(driver.answers("approve", "back", Map.of()));
+    assertThat(waitingSince("decide", "")).containsExactly(LocalDate.of(2026, 9, 1));
+
+    decide("defer", "2026-10-01");
+    assertThat(waitingSince("decide", "")).containsExactly(LocalDate.of(2026, 9, 1));
+  }
+
+  @Test
+  void a_deferral_restarts_the_wait_only_for_what_was_finished() {
+    decide("defer", "2026-04-13");
+
+    assertThat(waitingSince("decide", "")).containsExactly(LocalDate.of(2026, 3, 2));
+    assertThat(waitingSince("returns", "hospital")).containsExactly(LocalDate.of(2026, 3, 2));
+    assertThat(waitingSince("returns", "police")).containsExactly(LocalDate.of(2026, 4, 13));
   }
 
   @Test

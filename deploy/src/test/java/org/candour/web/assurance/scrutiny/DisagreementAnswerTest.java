@@ -95,6 +95,7 @@ class DisagreementAnswerTest {
         demo.attempt(UNIT, reference, new DecideAgain(challenge, " ")),
         "Enter the partnership’s response");
 
+    demo.advance(Duration.ofDays(200));
     Response answered =
         new ChallengeAnswerForm(demo.casework().cases(), UNIT, reference)
             .submit(
@@ -108,11 +109,20 @@ class DisagreementAnswerTest {
     assertThat(tasks()).isEmpty();
     assertThat(view(UNIT).assessment().step(REVIEW, "decision").orElseThrow().state())
         .isEqualTo(StepStatus.State.OPEN);
+    assertThat(view(UNIT).tasks())
+        .map(VisibleTask::task)
+        .filteredOn(task -> task.step().equals("decision"))
+        .map(task -> task.timing().since())
+        .containsExactly(LondonTime.dayOf(DemoFixture.START.plus(Duration.ofDays(200))));
     assertThat(page(SCRUTINEER))
         .contains("<strong>Decide again</strong>", "We missed the hospital");
     assertRefused(
         demo.attempt(UNIT, reference, new AnswerChallenge(challenge, "No.")),
         "already has a response");
+
+    demo.advance(Duration.ofDays(100));
+    assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
+        .containsSubsequence("has waited 3 months", "for the Rapid Review Group to decide again.");
   }
 
   @Test

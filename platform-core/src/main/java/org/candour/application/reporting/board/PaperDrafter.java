@@ -319,7 +319,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
   private FirstPage.Request toDecide(
       WaitingItems.Decision decision, MatterTitles titles, boolean forBoard) {
     return new FirstPage.Request(
-        decision.step().taskName(),
+        decision.name(),
         titles.name(decision.review()),
         forBoard ? "For the board." : "",
         decision.when(summaries.day()),

@@ -139,7 +139,21 @@ record ReviewProgressWords(
   }
 
   private String name(Task task) {
-    return groupStep(task).map(Step::taskName).orElse(task.name());
+    String name = groupStep(task).map(Step::taskName).orElse(task.name());
+    return step(task)
+        .filter(step -> step.taskName().equals(name))
+        .map(step -> nameOf(framework, review, step))
+        .orElse(name);
+  }
+
+  /** Returns what an outstanding step asks for, which differs if its decision was sent back. */
+  static String nameOf(Framework framework, ReviewSummary review, Step step) {
+    return framework
+            .pathway(review.type())
+            .filter(type -> review.isToDecideAgain(type, step))
+            .isPresent()
+        ? "Decide again"
+        : step.taskName();
   }
 
   private OwedTask.Party owner(Task task) {

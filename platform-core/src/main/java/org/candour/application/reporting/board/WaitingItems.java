@@ -71,7 +71,12 @@ final class WaitingItems {
 
   /** A decision that can be made now. */
   record Decision(
-      ReviewSummary review, Step step, Optional<LocalDate> due, boolean target, LocalDate since) {
+      ReviewSummary review,
+      Step step,
+      String name,
+      Optional<LocalDate> due,
+      boolean target,
+      LocalDate since) {
 
     boolean isOverdue(LocalDate day) {
       return !target && due.filter(day::isAfter).isPresent();
@@ -98,7 +103,7 @@ final class WaitingItems {
     BoardOverview.Item item(MatterTitles titles) {
       return new BoardOverview.Item(
           step.signsOffDocument() ? "To sign off" : "To decide",
-          titles.name(review) + ": " + Sentence.uncapitalise(step.taskName()),
+          titles.name(review) + ": " + Sentence.uncapitalise(name),
           (titles.summaries().nameOf(review) + ". " + detail()).strip());
     }
   }
@@ -185,7 +190,13 @@ final class WaitingItems {
             type -> wantedSteps(type).filter(step -> step.id().equals(task.step())).findFirst())
         .map(
             step ->
-                new Decision(review, step, task.lastDay(), task.isTarget(), task.timing().since()));
+                new Decision(
+                    review,
+                    step,
+                    ReviewProgressWords.nameOf(framework, review, step),
+                    task.lastDay(),
+                    task.isTarget(),
+                    task.timing().since()));
   }
 
   private Stream<Step> wantedSteps(ReviewType type) {
@@ -220,7 +231,7 @@ final class WaitingItems {
         recent.add(review, Optional.of(review.referred()), "Referred: " + review.typeName());
         recent.add(
             review,
-            review.decided(),
+            review.decision().flatMap(ReviewSummary.Decision::since),
             "Decided: " + review.decision().map(ReviewSummary.Decision::label).orElse(""));
         recent.add(review, review.signedOff(), "Report signed off");
         recent.add(review, review.published(), "Report published");
