@@ -21,7 +21,7 @@ record ReviewLogChecks(Reading reading) {
       TalliedReview review = reading.tally().review(entry.review().reference());
       for (String column : ReviewLog.COLUMNS) {
         Object shown = entry.cells().get(ReviewLog.COLUMNS.indexOf(column));
-        tallied(review, column, entry.today())
+        tallied(review, column, entry.today(), log.year().last())
             .ifPresent(
                 cell ->
                     reading.expectEqual(entry.review().reference() + " " + column, shown, cell));
@@ -31,13 +31,14 @@ record ReviewLogChecks(Reading reading) {
     reading.expectSentences(log.coverage().replace("not listed: " + unlisted + " review", ""));
   }
 
-  private static Optional<String> tallied(TalliedReview review, String column, LocalDate today) {
+  private static Optional<String> tallied(
+      TalliedReview review, String column, LocalDate today, LocalDate yearEnd) {
     return Optional.ofNullable(
         switch (column) {
           case "Reference", "Type", "Endorsement" -> null;
           case "Received" -> day(review.received);
-          case "Decided" -> day(review.decided);
-          case "Outcome" -> outcome(review);
+          case "Decided" -> day(review.begunBy(yearEnd));
+          case "Outcome" -> outcome(review, yearEnd);
           case "First time limit" -> limit(review, today);
           case "Signed off" -> day(review.signedOff);
           case "Published" ->
@@ -69,17 +70,27 @@ record ReviewLogChecks(Reading reading) {
         + LondonTime.format(review.limit);
   }
 
-  private static String outcome(TalliedReview review) {
+  private static String outcome(TalliedReview review, LocalDate yearEnd) {
     String decided =
         review
-            .outcome
+            .outcomeOn(yearEnd)
             .map(DecisionOption::label)
             .orElse(review.decided.equals(TalliedReview.NEVER) ? "" : "Not recorded");
+    if (review.replaced.floorKey(yearEnd) != null) {
+      decided += dated("First decided", review.decided, review.replaced.firstEntry().getValue());
+    }
+    if (review.replaced.higherKey(yearEnd) != null) {
+      decided += dated("Decided again", review.replaced.lastKey(), review.outcome);
+    }
     return review.passedOn.equals(TalliedReview.NEVER)
         ? decided
         : (decided.isEmpty() ? "" : decided + ". ")
             + "Passed to another area on "
             + LondonTime.format(review.passedOn);
+  }
+
+  private static String dated(String verb, LocalDate day, Optional<DecisionOption> outcome) {
+    return ". %s on %s: %s".formatted(verb, LondonTime.format(day), outcome.orElseThrow().label());
   }
 
   private static String progress(TalliedReview review, LocalDate today) {

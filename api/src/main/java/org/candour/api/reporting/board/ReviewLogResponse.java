@@ -42,7 +42,7 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
         review.imported(),
         review.route().addedUnderWay(),
         review.referred(),
-        review.decided(),
+        entry.decided(),
         entry.outcome(),
         entry.endorsement(),
         review.limit().flatMap(FirstLimit::onTime),

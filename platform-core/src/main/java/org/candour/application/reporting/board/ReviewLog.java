@@ -61,11 +61,36 @@ public record ReviewLog(
       String endorsement,
       String fullReview,
       boolean openable,
-      LocalDate today) {
+      LocalDate today,
+      ReportPeriod year) {
+
+    /** The year's figures count the outcome that it had when the year ended. */
+    private Optional<ReviewSummary.Decision> decision() {
+      return review.decision().map(made -> made.asAt(year.last()));
+    }
+
+    /** Returns the day on which the outcome that it shows was chosen. */
+    public Optional<LocalDate> decided() {
+      return decision().flatMap(ReviewSummary.Decision::since);
+    }
+
+    private static String dated(String verb, ReviewSummary.Decision made) {
+      return verb
+          + made.since().map(day -> " on " + LondonTime.format(day)).orElse("")
+          + ": "
+          + made.label();
+    }
 
     public String outcome() {
       return Stream.of(
-              review.decision().map(ReviewSummary.Decision::label),
+              decision().map(ReviewSummary.Decision::label),
+              decision()
+                  .filter(made -> made.change().isPresent())
+                  .map(made -> dated("First decided", made.asAt(LocalDate.MIN))),
+              review
+                  .decision()
+                  .filter(latest -> !latest.since().equals(decided()))
+                  .map(latest -> dated("Decided again", latest)),
               review
                   .route()
                   .passedOn()
@@ -102,7 +127,7 @@ public record ReviewLog(
           review.reference(),
           review.name() + review.originNote(),
           review.referred(),
-          day(review.decided()),
+          day(decided()),
           outcome(),
           endorsement,
           timeliness(),
@@ -140,7 +165,8 @@ public record ReviewLog(
                         endorsement(request, review),
                         fullReview(request, figures, review),
                         summaries.canOpen(review),
-                        summaries.day()))
+                        summaries.day(),
+                        year))
             .toList();
     return new ReviewLog(
         request.caller(),

@@ -14,7 +14,8 @@ public enum Measure {
   CLOSED("Closed", "A referral counts as closed on the day that all work on it ended."),
   OPEN("Open", "Referrals that had been received and not closed by the end of the period."),
   DECISIONS(
-      "Decisions", "A referral counts once, on the day of the latest decision on what follows it."),
+      "Decisions",
+      "A referral counts once, on the day of the decision on what follows it. A decision that is made again still counts on its first day."),
   ON_TIME(
       "On time",
       "A referral is on time if it was considered in the period, within the policy’s time limit."),
