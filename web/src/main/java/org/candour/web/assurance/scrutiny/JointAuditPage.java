@@ -109,9 +109,10 @@ public record JointAuditPage(JointAuditView audit, String notice) {
     if (count == 0) {
       return "";
     }
+    boolean submitted = audit.unsubmitted().isEmpty();
     return "You disagree with "
         + Plural.count(count, "decision")
-        + (audit.unsubmitted().isEmpty() ? ". Whoever" : ". Once you submit, whoever")
+        + (submitted ? ". Whoever" : ". Once you submit, whoever")
         + " made "
         + Plural.choose(count, "it", "each one")
         + " must answer you.";
