@@ -177,7 +177,7 @@ class BoardOverviewTest {
             "From the chair",
             "Grace Adeyemi",
             "“Finish these.”",
-            "The board is asked to",
+            "This paper asks the board to",
             "The last 12 months",
             "How we count");
     assertThat(overviews.takesChairText(user("mk-together", "helen-marsh"))).contains(true);
@@ -188,14 +188,13 @@ class BoardOverviewTest {
   @Test
   void a_members_board_paper_names_the_decisions_that_they_cannot_open() {
     assertThat(text(paper(user("mk-together", "owen-pritchard"), false)))
-        .contains("The board is asked to", "Assurance risk (RISK-2026-0001)");
+        .contains("This paper asks the board to", "Assurance risk (RISK-2026-0001)");
   }
 
   @Test
   void a_highlight_report_names_what_its_group_has_put_to_the_board() {
     assertThat(highlight("assurance-highlight-report"))
-        .containsSubsequence(
-            "the board is asked to", "Consider the escalated risk", "RISK-2026-0001");
+        .containsSubsequence("or the board to", "Consider the escalated risk", "RISK-2026-0001");
     assertThat(highlight("delivery-highlight-report")).doesNotContain("RISK-2026-0001");
   }
 

@@ -39,7 +39,7 @@ class BoardPaperTest {
           .containsSubsequence(
               "are overdue",
               "From the chair",
-              "The board is asked to",
+              "This paper asks the board to",
               "Waiting 9 months",
               "1. Consider the escalated risk:",
               "MK-2026-0002, bold=true, note=Was due 17 Jun 2026, urgent=true",

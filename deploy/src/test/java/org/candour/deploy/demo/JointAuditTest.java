@@ -156,6 +156,13 @@ class JointAuditTest {
     JointAuditView.Part part = again.audit().part("aldwick").orElseThrow();
     assertThat(part.work().sample()).isEqualTo(first.audit().parts().get(1).work().sample());
     assertThat(references(part)).hasSize(4).doesNotContain(conflicted);
+    assertThat(fixture.report(part).document().toString())
+        .contains(
+            "4 of the 4 eligible cases, chosen at random. The figure had 5 decisions, of which 1"
+                + " was not eligible.",
+            "It asks the ");
+    assertThat(fixture.report(first.audit().parts().get(0)).document().toString())
+        .contains("The figure had 5 decisions. ");
     assertThat(part.work().sample().seed())
         .isNotEqualTo(first.audit().parts().get(0).work().sample().seed());
     assertThat(fixture.choice(NO_ACTION).partnerships().get(1).eligibility())

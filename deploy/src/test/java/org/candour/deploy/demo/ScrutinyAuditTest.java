@@ -697,7 +697,7 @@ class ScrutinyAuditTest {
                 .document()
                 .toString())
         .contains(
-            "The auditor fully agreed with the decision in 1 of 1 case. The sample was 1 of the 1 eligible case, chosen at random. A decision that awaited a response or endorsement was not eligible.",
+            "The auditor fully agreed with the decision in the only case. The sample was the only eligible case. A decision that awaited a response or endorsement was not eligible.",
             "Imported reviews, and cases that the auditor cannot read, are not eligible.");
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();

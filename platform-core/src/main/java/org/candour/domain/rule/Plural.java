@@ -16,6 +16,14 @@ public final class Plural {
     return number + " " + choose(number, singular, plural);
   }
 
+  /** Returns "2 of 6 cases" or, out of one, "the only case" or "no case". */
+  public static String share(long part, long total, String noun) {
+    if (total == 1) {
+      return (part == 0 ? "no " : "the only ") + noun;
+    }
+    return part + " of " + count(total, noun);
+  }
+
   /** Returns "1 row" or "1,200 rows", with the digits grouped. */
   public static String groupedCount(long number, String noun) {
     return groupedCount(number, noun, noun + "s");

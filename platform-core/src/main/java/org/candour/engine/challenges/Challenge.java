@@ -98,6 +98,13 @@ public record Challenge(
         .isPresent();
   }
 
+  /** Returns which answer a disagreement was given; empty until then, and for other challenges. */
+  public Optional<String> answerLabel() {
+    return answer
+        .filter(given -> isDisagreement())
+        .map(given -> isDecidedAgain() ? "Decide again" : "The decision stands");
+  }
+
   public Optional<String> answerText() {
     return answer.map(given -> textOf(given, Stream.of(ScrutinyEvent.ScrutinyNoted.TEXT)));
   }

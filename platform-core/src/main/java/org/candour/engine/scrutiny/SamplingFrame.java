@@ -53,7 +53,12 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
 
   /** Returns a phrase to follow a number: "cases referred from ... to ...". */
   public String displayText() {
-    return "cases " + referred();
+    return cases(0);
+  }
+
+  /** Returns that phrase in the form that agrees with this number. */
+  public String cases(int count) {
+    return Plural.choose(count, "case ", "cases ") + referred();
   }
 
   /** Returns a phrase such as "1 decided case referred from ... to ...". */

@@ -210,6 +210,9 @@ class DisagreementAnswerTest {
     assertThat(page(SCRUTINEER))
         .contains("<strong>The decision stands</strong>", "The criteria were not met.")
         .doesNotContain("Pellam");
+    assertThat(audits.worksheet(SCRUTINEER, audit, 1).orElseThrow().findings().toString())
+        .contains("The decision stands", "The criteria were not met.")
+        .doesNotContain("Pellam");
   }
 
   private void decideInKent() {

@@ -13,11 +13,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.assurance.scrutiny.JointAuditView;
+import org.candour.application.assurance.scrutiny.Section;
+import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ScrutinyCommand.DecideAgain;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.deploy.admin.InitialAppointment;
@@ -116,6 +120,43 @@ class JointAuditPagesTest {
         .containsOnlyOnce("In progress in 3 partnerships")
         .contains(
             "href=\"/scrutiny/joint/" + chosen.text("id") + "\">Audit of “No further action”");
+  }
+
+  @Test
+  void keep_the_decision_that_was_audited_when_it_is_made_again() {
+    String id = draw();
+    fixture.view(id).parts().forEach(part -> fixture.complete(part, "agree"));
+    JointAuditView.Part part = fixture.view(id).parts().get(0);
+    fixture.saveWorksheet(part, 1, "disagree", "The school was not asked.");
+    JointAuditController page = audit(IMRAN);
+    assertThat(
+            location(
+                page.saveConclusions(id, seen(page.conclusions(id), id).with("text", "Sound."))))
+        .contains(id);
+    assertThat(html(page.audit(id))).doesNotContain("Not answered yet");
+    assertThat(page.submit(id, seen(page.audit(id), id)).getStatus()).isEqualTo(303);
+    assertThat(html(page.audit(id))).containsOnlyOnce("Not answered yet");
+    JointAuditView.Row audited = part.rows().get(0);
+    String reference = audited.reference().orElseThrow();
+    Supplier<Optional<Worksheet>> sheet =
+        () -> fixture.audits().worksheet(part.caller().user(), part.audit().reference(), 1);
+    Section decision = sheet.get().orElseThrow().findings().get(0);
+    TenantUser unit = JointAuditFixture.manager("aldermere");
+    long challenge = demo.view(unit, reference).challenges().get(0).challenge().sequence();
+
+    demo.onCase(unit, reference, new DecideAgain(challenge, "We will ask the school."));
+
+    assertThat(html(page.audit(id))).contains("15 of 15 cases", "Answer: Decide again");
+    assertThat(fixture.view(id).parts().get(0).rows().get(0).decided())
+        .isEqualTo(audited.decided());
+    assertThat(sheet.get().orElseThrow().findings())
+        .contains(decision)
+        .asString()
+        .contains("Decide again", "We will ask the school.");
+
+    demo.declareConflict(unit, reference, IMRAN);
+    assertThat(sheet.get()).isEmpty();
+    assertThat(html(page.audit(id))).contains("14 of 14 cases").doesNotContain("Decide again");
   }
 
   @Test

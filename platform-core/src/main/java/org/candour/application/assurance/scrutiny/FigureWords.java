@@ -4,6 +4,7 @@ import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.journal.AuditFigure;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 
@@ -24,9 +25,13 @@ public record FigureWords(AuditFigure figure) {
     return figure.outcome().isPresent() ? "decided" : "that ran past the time limit";
   }
 
-  /** Returns a phrase to follow a number, which names the figure and its period. */
-  public String cases() {
-    return "eligible cases of “" + label() + "”, among " + Sentence.uncapitalise(caption());
+  /** Returns a phrase to follow this number, which names the figure and its period. */
+  public String cases(int count) {
+    return Plural.choose(count, "eligible case", "eligible cases")
+        + " of “"
+        + label()
+        + "”, among "
+        + Sentence.uncapitalise(caption());
   }
 
   /** Returns a phrase such as "Rapid reviews decided from April 2025 to March 2027". */

@@ -60,6 +60,8 @@ public record JointAuditView(String id, AuditFigure figure, int chosen, List<Par
    *
    * @param exceptions empty while the case is blind, because they reveal its outcome
    * @param verdict the option chosen, once the worksheet is complete
+   * @param challenged whether the submitted report raised a challenge
+   * @param answer which answer that challenge was given
    */
   public record Row(
       String partnership,
@@ -68,7 +70,9 @@ public record JointAuditView(String id, AuditFigure figure, int chosen, List<Par
       ScrutinyAuditView.CaseState state,
       Optional<LocalDate> decided,
       Optional<CaseExceptions> exceptions,
-      Optional<Option> verdict) {}
+      Optional<Option> verdict,
+      boolean challenged,
+      Optional<String> answer) {}
 
   public FigureWords words() {
     return new FigureWords(figure);

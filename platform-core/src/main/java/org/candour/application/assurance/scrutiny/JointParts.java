@@ -15,6 +15,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.challenges.Challenge;
 
 /** Finds the parts of a joint audit. Each is read in its own tenant's transaction. */
 record JointParts(QueryRunner queries, PersonId account, String id) {
@@ -82,6 +83,7 @@ record JointParts(QueryRunner queries, PersonId account, String id) {
             .map(found -> found.state(audit.review().type()))
             .orElse(ScrutinyAuditView.CaseState.LEFT_OUT);
     Optional<SampledCase> revealed = sampled.filter(found -> !found.isBlind());
+    Optional<Challenge> raised = revealed.flatMap(SampledCase::raised);
     return new JointAuditView.Row(
         audit.request().partnership().value(),
         position,
@@ -97,7 +99,9 @@ record JointParts(QueryRunner queries, PersonId account, String id) {
                     audit.request().framework())),
         revealed
             .filter(found -> state == ScrutinyAuditView.CaseState.COMPLETED)
-            .flatMap(JointParts::verdict));
+            .flatMap(JointParts::verdict),
+        raised.isPresent(),
+        raised.flatMap(Challenge::answerLabel));
   }
 
   private static Optional<Option> verdict(SampledCase sampled) {

@@ -50,7 +50,8 @@ public record SampleView(
 
     /** Describes the cases that it was drawn from, to follow a number. */
     public String source() {
-      return figure.map(FigureWords::cases).orElseGet(frame::displayText);
+      int count = population.orElse(0);
+      return figure.map(words -> words.cases(count)).orElseGet(() -> frame.cases(count));
     }
   }
 

@@ -1,7 +1,9 @@
 package org.candour.application.assurance.scrutiny;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,9 +22,13 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.Engine;
 import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.ChallengeRespondents;
+import org.candour.engine.challenges.Challenges;
 import org.candour.engine.challenges.Decider;
 import org.candour.engine.scrutiny.AuditedDecision;
 
@@ -53,8 +59,27 @@ record SampledCase(
         .assessment()
         .review(review)
         .filter(found -> isReadable(loaded, review, request))
+        .flatMap(found -> asAudited(loaded, audit, review))
         .flatMap(counted ? AuditedDecision::counted : AuditedDecision::of)
         .map(decision -> new SampledCase(request, audit, row.get(), loaded, decision));
+  }
+
+  /**
+   * Returns the review as it stood when the audit's worksheet was filed, so that a later decision
+   * never takes the place of the audited one. Until then, returns it as it is now.
+   */
+  private static Optional<ReviewStatus> asAudited(LoadedCase loaded, String audit, String review) {
+    List<JournalEntry> entries = loaded.journal().entries();
+    for (int index = 0; index < entries.size(); index++) {
+      JournalEntry entry = entries.get(index);
+      if (entry.event() instanceof ScrutinyAuditEvent.WorksheetFiled filed
+          && filed.audit().equals(audit)) {
+        Instant at = entry.metadata().recorded();
+        return Engine.assess(loaded.caseFile().withJournal(entries.subList(0, index)), at, at)
+            .review(review);
+      }
+    }
+    return loaded.assessment().review(review);
   }
 
   private static boolean isReadable(LoadedCase loaded, String review, RequestContext request) {
@@ -180,6 +205,16 @@ record SampledCase(
             decided().step(),
             Optional.of(audit),
             reasons == null ? Map.of() : Map.of(ScrutinyEvent.ScrutinyNoted.TEXT, reasons)));
+  }
+
+  /** Returns the challenge that the submitted report raised, with any answer. */
+  Optional<Challenge> raised() {
+    return Challenges.in(loaded.caseFile(), loaded.assessment()).disagreements().stream()
+        .filter(
+            challenge ->
+                challenge.entry().event() instanceof ScrutinyEvent.DecisionChallenged challenged
+                    && challenged.audit().equals(Optional.of(audit)))
+        .findFirst();
   }
 
   /** Returns who would have to answer that challenge. */

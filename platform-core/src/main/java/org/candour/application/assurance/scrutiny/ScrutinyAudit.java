@@ -1,5 +1,6 @@
 package org.candour.application.assurance.scrutiny;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,6 +91,20 @@ record ScrutinyAudit(
 
   Optional<JournalEntry> submission() {
     return latest(ScrutinyAuditEvent.ScrutinyReportSubmitted.class);
+  }
+
+  /** Returns who must answer the report. */
+  String recipient() {
+    return review.type().steps().stream()
+        .filter(step -> step.items().fills(StepItems.Makes.ACTIONS))
+        .map(step -> step.owner().displayText())
+        .findFirst()
+        .orElse("the partnership");
+  }
+
+  Optional<Instant> sampledAt() {
+    return latest(ScrutinyAuditEvent.ScrutinySampleTaken.class)
+        .map(entry -> entry.metadata().recorded());
   }
 
   private Optional<PersonId> author() {
@@ -191,11 +206,7 @@ record ScrutinyAudit(
         canSample(),
         ownSample().map(this::work),
         submission().map(entry -> entry.metadata().happened().day()),
-        review.type().steps().stream()
-            .filter(step -> step.items().fills(StepItems.Makes.ACTIONS))
-            .map(step -> step.owner().displayText())
-            .findFirst()
-            .orElse("the partnership"),
+        recipient(),
         recommendations(),
         previous,
         joint().filter(joint -> ownSample().isPresent() || readsReport()));

@@ -89,7 +89,10 @@ public record ScrutinyAuditView(
 
     /** Returns a phrase such as "2 of 6 cases audited". */
     public String progress() {
-      return completed() + " of " + Plural.count(total(), "case") + " audited";
+      if (total() == 1) {
+        return completed() == 0 ? "1 case to audit" : "1 case audited";
+      }
+      return Plural.share(completed(), total(), "case") + " audited";
     }
 
     /** Returns the number of cases to audit, which excludes those left out. */

@@ -355,8 +355,9 @@ public record ScrutinyReport(
         + " from "
         + period
         + ". "
-        + Sentence.capitalise(audit.recipient())
-        + " is asked to consider it"
+        + total(WorksheetTotals.WRITTEN_FOR)
+            .map(recipient -> "It asks " + recipient + " to consider it")
+            .orElse(Sentence.capitalise(audit.recipient()) + " is asked to consider it")
         + (written(section(RECOMMENDATIONS)).isEmpty()
             ? "."
             : " and to answer each recommendation.");
@@ -431,7 +432,13 @@ public record ScrutinyReport(
   private Optional<String> share(String label) {
     return total(label)
         .map(text -> text.split("\\.", 2)[0])
-        .map(share -> share + (share.endsWith(" of 1") ? " case" : " cases"));
+        .map(share -> share.endsWith(" of 1") ? outOfOne(share) : share + " cases");
+  }
+
+  private String outOfOne(String share) {
+    return total(WorksheetTotals.WRITTEN_FOR).isPresent()
+        ? Plural.share(share.startsWith("0") ? 0 : 1, 1, "case")
+        : share + " case";
   }
 
   private Optional<String> total(String label) {

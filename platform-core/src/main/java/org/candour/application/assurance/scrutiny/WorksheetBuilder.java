@@ -38,6 +38,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.family.Family;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferral;
@@ -241,18 +242,51 @@ final class WorksheetBuilder {
             "Decision and reasons",
             outcomes(sampled.decision().deliberations().stream()),
             "None that you can read."));
+    answerToDisagreement().ifPresent(sections::add);
     sections.add(new Section("Quorum", quorum()));
     sections.add(
         Section.of(
             "National and other outside feedback",
             outcomes(
-                review.steps().stream()
+                view.assessment().review(review.review()).stream()
+                    .flatMap(current -> current.steps().stream())
                     .filter(
                         step ->
                             step.state() == StepStatus.State.MET
                                 && isOutsideFeedback(step.step()))),
             "None recorded."));
     return sections;
+  }
+
+  private Optional<Section> answerToDisagreement() {
+    return sampled
+        .raised()
+        .flatMap(
+            raised ->
+                view.challenges().stream()
+                    .map(VisibleChallenge::challenge)
+                    .filter(challenge -> challenge.sequence() == raised.sequence())
+                    .findFirst())
+        .map(
+            challenge ->
+                Section.of(
+                    "Answer to your disagreement",
+                    challenge.answerLabel().stream()
+                        .map(label -> new Section.Line(label, challenge.answerText().orElse("")))
+                        .toList(),
+                    "Not answered yet."));
+  }
+
+  /** Returns a step as the auditor may see it. One that was reopened keeps its audited outcome. */
+  private Optional<StepStatus> visible(StepStatus audited) {
+    return view.assessment()
+        .step(review.review(), audited.step().id())
+        .map(
+            current ->
+                current.state() == StepStatus.State.MET
+                        && current.sequence().equals(audited.sequence())
+                    ? current
+                    : audited);
   }
 
   /** An outside body's own step, or the task that records its reply to a notice. */
@@ -274,7 +308,7 @@ final class WorksheetBuilder {
     List<Section.Line> lines = new ArrayList<>();
     ReviewRecord record = ReviewRecord.current(view, review);
     steps
-        .flatMap(step -> view.assessment().step(review.review(), step.step().id()).stream())
+        .flatMap(step -> visible(step).stream())
         .map(StepStatus::asMade)
         .forEach(
             step -> {

@@ -16,6 +16,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AuditFigure;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -41,6 +42,9 @@ record WorksheetTotals(
   static final String SAME_BLIND = "Same decision reached blind";
   static final String TIMELINESS = "Timeliness of all referrals in the period";
 
+  /** A report without this total keeps the wording in which an earlier release submitted it. */
+  static final String WRITTEN_FOR = "Written for";
+
   /** Only reports that an earlier release submitted have this total. */
   static final String DECIDED_ON_TIME = "Decided within the time limit";
 
@@ -49,6 +53,7 @@ record WorksheetTotals(
    */
   static final Set<String> SUMMARISED =
       Set.of(
+          WRITTEN_FOR,
           SAMPLE,
           AUDITED,
           AGREED,
@@ -67,6 +72,7 @@ record WorksheetTotals(
     lines.add(
         new Section.Line(
             "Type of review", sample.concept().map(Sentence::capitalise).orElse("All types")));
+    lines.add(new Section.Line(WRITTEN_FOR, audit.recipient()));
     audit
         .joint()
         .map(joint -> new FigureWords(joint.figure()))
@@ -90,10 +96,14 @@ record WorksheetTotals(
     lines.add(
         new Section.Line(
             SAMPLE,
-            sample.drawn().size()
-                + " of the "
-                + Plural.count(sample.population(), "eligible case")
-                + ", chosen at random. A decision that awaited a response or endorsement was not eligible"));
+            (sample.population() == 1
+                    ? "the only eligible case"
+                    : sample.drawn().size()
+                        + " of the "
+                        + sample.population()
+                        + " eligible cases, chosen at random")
+                + audit.joint().map(joint -> ". " + sizeOf(joint.figure())).orElse("")
+                + ". A decision that awaited a response or endorsement was not eligible"));
     long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
     lines.add(
         new Section.Line(
@@ -130,6 +140,21 @@ record WorksheetTotals(
       }
     }
     return lines;
+  }
+
+  /** Says how many rows the figure had when the sample was drawn, and how many were passed over. */
+  private String sizeOf(AuditFigure figure) {
+    FigurePopulation then =
+        FigurePopulation.of(
+            audit.request(), figure, audit.request().person(), audit.sampledAt().orElseThrow());
+    int ineligible = then.count() - then.reviews().size();
+    return "The figure had "
+        + Plural.count(
+            work.sample().population() + ineligible,
+            figure.outcome().isPresent() ? "decision" : "late referral")
+        + (ineligible == 0
+            ? ""
+            : ", of which " + Plural.count(ineligible, "was", "were") + " not eligible");
   }
 
   /**

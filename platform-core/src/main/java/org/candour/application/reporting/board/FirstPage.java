@@ -38,7 +38,7 @@ record FirstPage(
   static PaperBlock decisions(String deciders, List<Request> requests) {
     return new PaperBlock(
         PaperBlock.Kind.SUMMARY,
-        Sentence.capitalise(deciders) + " is asked to",
+        "This paper asks " + deciders + " to",
         IntStream.range(0, requests.size())
             .mapToObj(index -> requests.get(index).numbered(index + 1))
             .toList(),

@@ -28,6 +28,7 @@ public record JointAuditPage(JointAuditView audit, String notice) {
    *
    * @param exceptions empty if they are hidden
    * @param colour the colour of the tag for its state; empty once {@code view} is a verdict
+   * @param answer the answer to a disagreement; empty if no challenge was raised
    */
   public record Row(
       Link worksheet,
@@ -35,7 +36,8 @@ public record JointAuditPage(JointAuditView audit, String notice) {
       String exceptions,
       String view,
       String colour,
-      boolean disagrees) {}
+      boolean disagrees,
+      String answer) {}
 
   /** A piece of the report. Its status is a tag if it is not {@code done}. */
   public record Piece(Link link, String about, String status, boolean done) {}
@@ -49,7 +51,7 @@ public record JointAuditPage(JointAuditView audit, String notice) {
   }
 
   public String progress() {
-    return audit.completed() + " of " + Plural.count(audit.total(), "case");
+    return Plural.share(audit.completed(), audit.total(), "case");
   }
 
   /** Returns the next worksheet to do, or else the conclusions if they are still to be written. */
@@ -75,12 +77,16 @@ public record JointAuditPage(JointAuditView audit, String notice) {
             part ->
                 new Group(
                     name(part),
-                    part.rows().size()
-                        + " of "
-                        + Plural.count(part.work().sample().population(), "case")
-                        + ", chosen at random",
+                    sample(part),
                     part.rows().stream().map(row -> row(part, row)).toList()))
         .toList();
+  }
+
+  private static String sample(JointAuditView.Part part) {
+    int population = part.work().sample().population();
+    return population == 1
+        ? "The only eligible case"
+        : Plural.share(part.rows().size(), population, "case") + ", chosen at random";
   }
 
   private static Row row(JointAuditView.Part part, JointAuditView.Row row) {
@@ -90,7 +96,8 @@ public record JointAuditPage(JointAuditView audit, String notice) {
         row.exceptions().map(CaseExceptions::summary).orElse(""),
         row.verdict().map(Option::label).orElse(row.state().label()),
         row.verdict().isPresent() ? "" : ScrutinyAuditPage.colour(row.state()),
-        row.verdict().filter(option -> option.id().equals("disagree")).isPresent());
+        row.verdict().filter(option -> option.id().equals("disagree")).isPresent(),
+        row.answer().map("Answer: "::concat).orElse(row.challenged() ? "Not answered yet" : ""));
   }
 
   private static Link worksheet(JointAuditView.Part part, JointAuditView.Row row) {

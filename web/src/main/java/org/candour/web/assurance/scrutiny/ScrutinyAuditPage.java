@@ -61,7 +61,9 @@ public record ScrutinyAuditPage(
                     .joint()
                     .map(
                         joint ->
-                            sample.population() + " " + new FigureWords(joint.figure()).cases())
+                            sample.population()
+                                + " "
+                                + new FigureWords(joint.figure()).cases(sample.population()))
                     .orElse(frame.decided(sample.population()))
                 + ". "
                 + SamplingFrame.NOT_AUDITABLE),

@@ -33,10 +33,7 @@ public record ChallengeCard(
 
   /** Returns what the answer to a disagreement was; empty for any other challenge. */
   public String verdict() {
-    if (!isDisagreement() || isOpen()) {
-      return "";
-    }
-    return challenge.isDecidedAgain() ? "Decide again" : "The decision stands";
+    return challenge.answerLabel().orElse("");
   }
 
   public String raisedOn() {
