@@ -85,6 +85,7 @@ record RecurringDeadlines(
             false,
             due.anchorSequence(),
             Optional.empty(),
+            due.basis().requested(),
             Optional.empty(),
             Optional.empty(),
             due.blackoutDays(),

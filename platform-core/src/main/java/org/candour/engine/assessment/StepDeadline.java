@@ -55,6 +55,8 @@ public record StepDeadline(
    * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time
    *     it identifies the occurrence
    * @param extendedFrom the due date before any extension
+   * @param requested the day on which its agency was asked, by {@link RequestTimes}; empty if it
+   *     has yet to be, or this is not one agency's deadline
    * @param missed the first date that an agency missed before it was given more time
    * @param first the date that it had before a send-back or a move to another version changed it
    * @param blackoutDays the blackout days
@@ -66,6 +68,7 @@ public record StepDeadline(
       boolean openingWaived,
       long anchorSequence,
       Optional<LocalDate> extendedFrom,
+      Optional<LocalDate> requested,
       Optional<LocalDate> missed,
       Optional<LocalDate> first,
       Optional<BlackoutDays> blackoutDays,
@@ -85,6 +88,7 @@ public record StepDeadline(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           List.of());
     }
 
@@ -95,19 +99,24 @@ public record StepDeadline(
           openingWaived,
           anchorSequence,
           extendedFrom,
+          requested,
           missed,
           first,
           blackoutDays,
           List.of());
     }
 
-    private Basis withHistory(Optional<LocalDate> firstMissed, Optional<LocalDate> firstDue) {
+    private Basis withHistory(
+        Optional<LocalDate> firstRequested,
+        Optional<LocalDate> firstMissed,
+        Optional<LocalDate> firstDue) {
       return new Basis(
           calculation,
           opens,
           openingWaived,
           anchorSequence,
           extendedFrom,
+          firstRequested,
           firstMissed,
           firstDue,
           blackoutDays,
@@ -190,6 +199,7 @@ public record StepDeadline(
             true,
             anchorSequence(),
             extendedFrom(),
+            basis.requested(),
             basis.missed(),
             basis.first(),
             blackoutDays(),
@@ -356,8 +366,15 @@ public record StepDeadline(
         was.state == State.OVERDUE && agency().isPresent() && SOONEST.compare(this, was) > 0;
     Optional<LocalDate> missed =
         was.basis.missed().or(() -> givenTimeLate ? was.day() : basis.missed());
+    Optional<LocalDate> requested = was.basis.requested().or(basis::requested);
     return new StepDeadline(
-        requirement, party, basis.withHistory(missed, first), dueBefore, message, state, met);
+        requirement,
+        party,
+        basis.withHistory(requested, missed, first),
+        dueBefore,
+        message,
+        state,
+        met);
   }
 
   /** Returns a deadline that keeps its date, although the work was counted afresh as another. */

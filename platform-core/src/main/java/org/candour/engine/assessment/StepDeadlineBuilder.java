@@ -349,6 +349,10 @@ record StepDeadlineBuilder(
             false,
             calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
+            owedBy
+                .agency()
+                .flatMap(agency -> requests.of(status, agency))
+                .map(request -> request.when().day()),
             missed,
             Optional.empty(),
             calculated.barred(),

@@ -2,7 +2,6 @@ package org.candour.engine.summary;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +12,8 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.ProgressEvent.StepDone;
-import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -220,33 +216,13 @@ final class ReturnExceptions {
         .findFirst();
   }
 
-  /** Returns when an agency was asked; empty if it has yet to be. */
-  private Optional<LocalDate> askedOn(ReviewStatus pathway, StepDeadline due) {
-    Step step = ReviewWork.step(pathway, due.step()).orElseThrow();
+  /** Returns when an agency was asked; empty if it has yet to be, or the request was never sent. */
+  private static Optional<LocalDate> askedOn(ReviewStatus pathway, StepDeadline due) {
     List<StepStatus> requests = pathway.statusesOf(pathway.type().requestsFor(due.step()));
-    Optional<LocalDate> sent =
-        requests.stream()
-            .flatMap(request -> request.met().stream())
-            .map(EventTime::day)
-            .min(Comparator.naturalOrder());
-    if (pathway.step(due.step()).filter(now -> now.state() == StepStatus.State.WAITS).isPresent()
-        || (sent.isEmpty()
-            && requests.stream().anyMatch(request -> !request.isDone() || request.overtaken()))) {
-      return Optional.empty();
-    }
-    return Stream.concat(
-            sent.or(() -> enteredOn(pathway)).stream(),
-            Stream.of(pathway.waitingSince(step, due.responsibleParty())))
-        .max(Comparator.naturalOrder());
-  }
-
-  /** An agency hears nothing of a backdated referral until it is entered. */
-  private Optional<LocalDate> enteredOn(ReviewStatus pathway) {
-    return work.journal()
-        .activeEntries(ReviewOpened.class)
-        .filter(entry -> ((ReviewOpened) entry.event()).review().equals(pathway.review()))
-        .map(entry -> LondonTime.dayOf(entry.entry().metadata().recorded()))
-        .findFirst();
+    boolean neverSent =
+        requests.stream().allMatch(request -> request.met().isEmpty())
+            && requests.stream().anyMatch(StepStatus::overtaken);
+    return neverSent ? Optional.empty() : due.basis().requested();
   }
 
   private static ExceptionItem item(

@@ -229,6 +229,30 @@ class ExceptionsTest {
     assertThat(items(driver)).isEmpty();
   }
 
+  /** The hospital is named, and its request recorded, on the day after returns were due. */
+  private static List<ExceptionItem> returnedAfterRequestDated(String day) {
+    String request = "request: { duty: Request, who: manager, rule: NS-01, requests: returns }";
+    CaseDriver asked =
+        CaseDriver.of(
+                PolicyFixtures.parse(
+                    POLICY.replaceFirst("(?m)^( *)notify:", "$1" + request + "\n$0")))
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+    asked.does(asked.done("notify")).on("2026-03-17").does(asked.agencies("hospital"));
+    asked.reporting(day).does(asked.done("request"));
+    asked.reporting("2026-03-17").does(asked.returned("returns", "hospital", "given"));
+    return items(asked);
+  }
+
+  @Test
+  void a_request_that_is_recorded_afterwards_counts_from_its_own_date() {
+    assertThat(returnedAfterRequestDated("2026-03-04"))
+        .extracting(ExceptionItem::detail)
+        .containsExactly(Detail.RETURN_LATE);
+    assertThat(returnedAfterRequestDated("2026-03-17")).isEmpty();
+  }
+
   @Test
   void more_time_for_a_return_clears_it_if_it_is_given_in_time() {
     notified().does(driver.agencies("hospital"));
