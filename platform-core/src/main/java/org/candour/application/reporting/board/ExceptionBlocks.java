@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.application.reporting.exceptions.ExceptionLine;
 import org.candour.application.reporting.exceptions.ExceptionList;
@@ -94,10 +93,11 @@ public final class ExceptionBlocks {
     int measured = counts.of(ExceptionItem.Kind.DEPARTURE).measured();
     return measured == 0 || measured == counts.reviews()
         ? ""
-        : CaseExceptions.NOT_MEASURED
-            + " for "
+        : "Only the first time limit is measured for imported reviews and waiting referrals ("
             + (counts.reviews() - measured)
-            + " of them, imported or still waiting: anything but the first time limit.";
+            + " of the "
+            + counts.reviews()
+            + ").";
   }
 
   private static PaperBlock returns(String headline, ExceptionCounts counts) {
