@@ -74,7 +74,7 @@
         initial-assessment: The review should consider how agencies responded to long-term neglect.
     - { by: diane-whitlock, do: do-step, review: review-1, step: national-notification, basis: report, happened: T-10 10:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: summaries-requested, basis: report, happened: T-10 15:00 }
-    - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb] }
+    - { by: diane-whitlock, do: name-agencies, review: review-1, agencies: [county-council, kent-police, icb], basis: report, happened: T-10 15:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: county-council, answer: summary, basis: report, happened: T-3 14:00, answers: { involvement: "Neglect was known for three years. A family support worker visited weekly.", summary-learning: "Repeated: homes without a working smoke alarm.", summary-action: "Alarms are now checked on each first visit.", summary-recommendations: "Ask the fire service to visit families on neglect plans." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-2 10:00, answers: { involvement: "One call, about noise, in the year before. No contact with the children.", summary-learning: "New: a call about noise can be about a child.", summary-action: "Call handlers now ask whether there are children.", summary-recommendations: "None." } }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T+3 09:30, mode: remote }
