@@ -16,6 +16,7 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.domain.criteria.Value;
 import org.candour.web.assurance.scrutiny.ExceptionsPage;
 import org.candour.web.reporting.board.BoardOverviewPage;
@@ -75,6 +76,11 @@ class ExceptionPagesTest {
     assertThat(render(comparison, "scrutiny/comparison.vm", ComparisonPage.of(comparison)))
         .contains("each kind of exception", "measure=referrals");
 
+    ReportKey annual = new ReportKey("annual-safeguarding-report", "2026-04");
+    assertThat(fixture.casework.periodReports().paper(unit, annual).orElseThrow().toString())
+        .contains("time limit missed (fewer than 5)")
+        .doesNotContain("MK-2026");
+
     ProgressCommand notify =
         new ProgressCommand.DoStep(
             "",
@@ -88,6 +94,21 @@ class ExceptionPagesTest {
     assertThat(overview(unit))
         .containsSubsequence(
             "1 review has new exceptions", "MK-2026-0001", "working days late", "Due 12 June");
+  }
+
+  @Test
+  void count_the_return_that_the_demo_shows_as_overdue() {
+    try (ReportingFixture kent = new ReportingFixture("kent")) {
+      Comparison comparison =
+          kent.casework
+              .comparisons()
+              .compare(user("kent", "diane-whitlock"), Comparison.Choice.of(Comparison.ALL_TYPES))
+              .orElseThrow();
+
+      assertThat(ExceptionsPage.of(comparison, List.of()).kinds())
+          .extracting(ExceptionsPage.Kind::heading)
+          .contains("Return late: 1");
+    }
   }
 
   private static Comparison comparison(TenantUser reader) {

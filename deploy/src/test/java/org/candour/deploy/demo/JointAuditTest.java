@@ -34,6 +34,7 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.benchmark.StatementMeter;
 import org.candour.deploy.database.DatabaseLogin;
@@ -168,6 +169,33 @@ class JointAuditTest {
     assertThat(fixture.choice(NO_ACTION).partnerships().get(1).eligibility())
         .contains("must be submitted first");
     assertThat(fixture.joint().view(manager("aldwick").person(), choice.id())).isEmpty();
+  }
+
+  @Test
+  void has_its_own_title_in_the_annual_report_once_it_is_submitted() {
+    JointAuditView audit =
+        requireSuccess(fixture.draw(fixture.choice(NO_ACTION), 1, THREE)).audit();
+    audit.parts().forEach(part -> fixture.complete(part, "agree"));
+    requireSuccess(fixture.conclude(audit.id(), CONCLUSIONS));
+    assertThat(auditsInAnnualReport()).containsExactly("Audit of decisions");
+
+    requireSuccess(fixture.submit(audit.id()));
+
+    assertThat(auditsInAnnualReport()).containsExactly("Audit of “No further action”");
+  }
+
+  private List<String> auditsInAnnualReport() {
+    return fixture
+        .demo()
+        .casework
+        .periodReports()
+        .view(manager("aldwick"), new ReportKey("partners-yearly-report", "2026-04"))
+        .flatMap(report -> report.table("scrutiny-themes--audits"))
+        .orElseThrow()
+        .rows()
+        .stream()
+        .map(cells -> cells.get(0))
+        .toList();
   }
 
   @Test

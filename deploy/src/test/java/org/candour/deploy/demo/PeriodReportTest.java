@@ -137,6 +137,18 @@ class PeriodReportTest {
   }
 
   @Test
+  void counts_the_years_exceptions_and_never_gives_0_for_what_was_not_measured() {
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 5));
+    assertThat(rows(view(MK, new ReportKey(ANNUAL, "2005-04")), "incidents--exceptions"))
+        .contains("Return late Not measured", "Disagreement Not measured");
+    assertThat(rows(view(MK, new ReportKey(ANNUAL, "2002-04")), "incidents--exceptions")).isEmpty();
+
+    assertThat(rows(view(MK, new ReportKey(ANNUAL, "2026-04")), "incidents--exceptions"))
+        .hasSize(5)
+        .doesNotContain("Disagreement Not measured");
+  }
+
+  @Test
   void keeps_the_budget_in_its_column_only_for_a_client_of_an_earlier_version() {
     ReportKey key = new ReportKey(ANNUAL, "2026-04");
 

@@ -7,14 +7,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.reporting.periodreports.PeriodReportResponse;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.body.Agency;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.DelayKind;
@@ -22,6 +25,7 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ExceptionItem;
 
 /** Compares one table of a report with the tally. A table that it does not know is a fault. */
 record ReportTableChecks(
@@ -87,6 +91,7 @@ record ReportTableChecks(
       case "referrals" -> measures(Measure.REFERRALS, Measure.CLOSED, Measure.OPEN);
       case "decisions" -> headline = decisions(headline);
       case "timeliness" -> headline = timeliness(headline);
+      case "exceptions" -> headline = exceptions(headline);
       case "themes" -> reading.expectThemes(rows());
       case "actions" -> measures(Phrase.EVERY_ACTION.toArray(Measure[]::new));
       case "by-agency" -> agencies();
@@ -220,6 +225,33 @@ record ReportTableChecks(
         SHARE,
         types(Measure.ON_TIME, Measure.LATE).entrySet().stream()
             .map(type -> onTime.getOrDefault(type.getKey(), 0L) + " of " + type.getValue()));
+  }
+
+  /** Recounts each kind from its reviews, and returns the headline without the table's figures. */
+  private String exceptions(String headline) {
+    Set<String> types =
+        reading.everyReview().map(review -> review.type.id()).collect(Collectors.toSet());
+    List<ExceptionItem> items =
+        world.read(request -> new ReviewSummaryQuery(request).read()).includingConflicts().stream()
+            .filter(review -> review.countsAsReview() || review.isWaiting())
+            .filter(review -> types.contains(review.type()))
+            .flatMap(review -> review.exceptions().items().stream())
+            .filter(item -> reading.period().contains(item.arose()))
+            .toList();
+    String rest = headline;
+    for (List<String> row : rows()) {
+      long count = items.stream().filter(item -> item.kind().label().equals(row.get(0))).count();
+      String shown = row.get(1);
+      reading.require(
+          shown.equals(String.valueOf(count))
+              || (shown.equals("Not measured") && count == 0)
+              || (shown.equals("fewer than 5") && count > 0 && count < 5),
+          row + " should count " + count);
+      String clause = (row.get(0) + " (" + shown + ")").toLowerCase(Locale.UK);
+      reading.require(rest.contains(clause), "“" + headline + "” should say " + clause);
+      rest = rest.replace(clause, "");
+    }
+    return rest;
   }
 
   private Map<String, Long> types(Measure... measures) {

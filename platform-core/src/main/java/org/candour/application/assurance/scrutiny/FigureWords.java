@@ -1,15 +1,28 @@
 package org.candour.application.assurance.scrutiny;
 
+import java.util.List;
+import java.util.Optional;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.domain.journal.AuditFigure;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 
 /** Names the figure that a joint audit samples. Nothing in it belongs to one partnership. */
 public record FigureWords(AuditFigure figure) {
+  /** Returns the words for an audit whose latest sample was drawn for a joint audit. */
+  public static Optional<FigureWords> ofAudit(List<JournalEntry> journal) {
+    return journal.stream()
+        .filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinySampleTaken)
+        .reduce((earlier, later) -> later)
+        .flatMap(sample -> ScrutinyAudit.jointOf(journal, sample))
+        .map(joint -> new FigureWords(joint.figure()));
+  }
+
   /** Returns the name of its column on the comparison, such as "No further action". */
   public String label() {
     return figure.outcome().map(PartnershipFigures::outcomeLabel).orElse(Measure.LATE.label());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.candour.application.assurance.scrutiny.FigureWords;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.application.reporting.figures.CountedRow;
@@ -129,7 +130,9 @@ record BusinessLists(DraftContext draft, PeriodReportTemplate.Section section) {
       if (completed.isPresent()) {
         table.line(
             source,
-            draft.quotations.label(row),
+            FigureWords.ofAudit(draft.load(row).journal().entries())
+                .map(FigureWords::title)
+                .orElseGet(() -> draft.quotations.label(row)),
             ("Completed in "
                     + ReportPeriod.monthOf(completed.get())
                     + "\n"

@@ -66,7 +66,12 @@ record DraftedTables(List<ReportTable> tables, List<PeriodReportView.Gap> gaps) 
     return switch (listing) {
       case REFERRALS -> List.of(statistics.referrals());
       case DECISIONS -> List.of(statistics.decisions());
-      case TIMELINESS -> List.of(statistics.timeliness());
+      case TIMELINESS ->
+          draft.isPublic()
+              ? List.of(
+                  statistics.timeliness(),
+                  new ExceptionTable(draft, section, statistics.figures()).build())
+              : List.of(statistics.timeliness());
       case THEMES -> List.of(new PeopleTables(draft, section).themes());
       case ACTIONS -> List.of(statistics.actions(), statistics.actionsByAgency());
       case IMPACT -> List.of(statistics.impact());
