@@ -107,8 +107,10 @@ final class OptionalControls {
       default -> {
         // It saves, or leads to another page, and the person comes back.
         after = after.isAt(before.url()) ? after : visit.browser().open(before.url());
+        // What was typed is still in the form, or has been added to a list on the page.
+        String kept = String.join("\n", typedIn(after)) + wordsOf(after);
         require(
-            visit.isDone() || typed.stream().allMatch(String.join("\n", typedIn(after))::contains),
+            visit.isDone() || typed.stream().allMatch(kept::contains),
             control,
             "loses " + typed,
             after);
