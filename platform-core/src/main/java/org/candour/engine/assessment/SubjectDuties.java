@@ -323,18 +323,38 @@ record SubjectDuties(
               .findFirst()
               .map(death -> restored(now, death, newDates(step, now, death.before())))
               .orElse(now);
+      Optional<LaterDeath> died = Optional.ofNullable(round.deaths().get(subject));
+      // A death gives no more time for a notice that was already owed.
+      Optional<Facts> alive =
+          died.filter(death -> repeated && wasOwedBefore(step, death))
+              .map(death -> restored(own, death, newDates(step, own, death.before())));
       Optional<DeathAnchor> anchor =
-          Optional.ofNullable(round.deaths().get(subject))
+          died.filter(death -> alive.isEmpty())
               .map(
                   death ->
                       new DeathAnchor(
                           death.known(), death.sequence(), newDates(step, own, death.before())));
       each.add(
-          deadlines.apply(own, anchor, nextDeath).of(status).stream()
+          deadlines.apply(alive.orElse(own), anchor, nextDeath).of(status).stream()
               .filter(due -> !(ownDatesOnly && countsOnlyFromReferral(step, due)))
               .toList());
     }
     return Collections.min(each, Comparator.comparing(SubjectDuties::soonest));
+  }
+
+  /** Whether a further notice about a subject was owed, and not yet given, when they died. */
+  private boolean wasOwedBefore(Step step, LaterDeath death) {
+    String subject = death.subject();
+    Facts joined = factsOf(subject, index.subjectSince(subject));
+    return answer(step, death.before()) == Answer.YES
+        && records(step).stream()
+            .filter(notice -> notice.sequence() < death.sequence() || death.follows(notice))
+            .noneMatch(notice -> covers(notice, step, subject, death.sequence()))
+        && doneOn(step).stream()
+            .noneMatch(
+                date ->
+                    isNewDate(date, death.before(), joined)
+                        || precedes(date, factsOf(subject, NOW), death));
   }
 
   private static Instant soonest(List<StepDeadline> due) {

@@ -181,6 +181,41 @@ class DeathNoticesTest {
     assertThat(due(coroner())).isEqualTo("2026-04-15");
   }
 
+  private String siblingJoinsAfterTheNotice() {
+    String sibling = "relative-2";
+    notifies()
+        .on("2026-04-01")
+        .does(
+            new FamilyEvent.RelativeAdded(sibling, Map.of("name", text("Mara Reed"))),
+            new FamilyEvent.SubjectRecorded(sibling, Map.of("outcome", choice("hurt"))));
+    return sibling;
+  }
+
+  @Test
+  void a_death_gives_no_more_time_for_a_further_notice_that_was_already_owed() {
+    String sibling = siblingJoinsAfterTheNotice();
+    assertThat(due(driver.step("notice"))).isEqualTo("2026-02-25");
+
+    driver.on("2026-04-16");
+    dies(sibling, "2026-04-15");
+
+    assertThat(due(driver.step("notice"))).isEqualTo("2026-02-25");
+    assertThat(notifies().step("notice").due().get(0).state())
+        .isEqualTo(StepDeadline.State.MET_LATE);
+  }
+
+  @Test
+  void a_death_after_a_further_notice_has_its_own_time_whichever_is_entered_first() {
+    String sibling = siblingJoinsAfterTheNotice();
+    driver.on("2026-04-16");
+    dies(sibling, "2026-04-15");
+
+    driver.reporting("2026-04-02").does(driver.done("notice"));
+
+    assertThat(driver.step("notice").occurrences().map(notice -> due(notice).toString()))
+        .containsExactly("2026-02-25", "2026-02-25", "2026-04-20");
+  }
+
   @Test
   void asks_which_kind_of_death_if_the_policy_has_several() {
     assertThat(

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.ReviewType;
@@ -24,6 +25,7 @@ import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The death of a case's only subject, recorded on 16 March,")
@@ -77,6 +79,25 @@ class LaterDeathTest {
   void needs_no_second_notice_if_it_was_already_known(Notice notice) {
     CasePageFixture aCase = notified(notice, new Value.YesNo(true)).with(DEATH);
     assertThat(notice.in(aCase).state()).isEqualTo(StepStatus.State.MET);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 2026-02-19", "true, 2026-03-23"})
+  void differs_from_a_siblings_whose_own_notice_is_still_owed(boolean given, LocalDate due) {
+    String sibling = "relative-9";
+    CasePageFixture aCase =
+        notified(Notice.ON_THE_REFERRAL, new Value.YesNo(false))
+            .with(new FamilyEvent.RelativeAdded(sibling, Map.of("name", new Value.Text("Mara"))))
+            .with(new FamilyEvent.SubjectRecorded(sibling, Map.of("died", new Value.YesNo(false))));
+    if (given) {
+      aCase.with(
+          new FamilyEvent.SubjectRecorded(sibling, Map.of("panel-notified-on", day("2026-03-16"))));
+    }
+
+    aCase.with(new FamilyEvent.SubjectRecorded(sibling, Map.of("died", new Value.YesNo(true))));
+
+    assertThat(Notice.ON_THE_REFERRAL.in(aCase).state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(Notice.ON_THE_REFERRAL.in(aCase).due().get(0).day()).contains(due);
   }
 
   private static CasePageFixture notified(Notice notice, Value died) {
