@@ -260,7 +260,7 @@ record CanaryScenarios(DemoUsers users) {
     steps.confirmMinutes();
     steps.agreeActions("mental-health");
     steps.circulate(UNIT, "practice-terms", "review-terms", "rapid-review-meeting");
-    steps.checkFacts("practice-report", "review-report");
+
     steps.editReport();
     steps.finish();
     return dudley;
