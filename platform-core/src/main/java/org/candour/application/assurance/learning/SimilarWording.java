@@ -1,23 +1,13 @@
 package org.candour.application.assurance.learning;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.apache.lucene.analysis.Analyzer;
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.WordlistLoader;
-import org.apache.lucene.analysis.en.EnglishAnalyzer;
-import org.apache.lucene.analysis.snowball.SnowballFilter;
-import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
-import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.TextField;
 import org.apache.lucene.index.DirectoryReader;
@@ -32,6 +22,7 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.similarities.BM25Similarity;
 import org.apache.lucene.store.ByteBuffersDirectory;
+import org.candour.application.common.search.EnglishWords;
 import org.candour.domain.criteria.Value;
 
 /**
@@ -47,8 +38,6 @@ public final class SimilarWording {
   /** In a query of at least this many words, a single shared word is not similar wording. */
   private static final int SENTENCE = 4;
 
-  private static final Analyzer ENGLISH = english();
-
   private final List<String> texts;
   private final IndexSearcher searcher;
 
@@ -58,7 +47,7 @@ public final class SimilarWording {
     ByteBuffersDirectory memory = new ByteBuffersDirectory();
     // Without merges, a document's number is its position in the list.
     IndexWriterConfig config =
-        new IndexWriterConfig(ENGLISH)
+        new IndexWriterConfig(EnglishWords.ANALYZER)
             .setMergePolicy(NoMergePolicy.INSTANCE)
             .setSimilarity(new BM25Similarity());
     try {
@@ -73,16 +62,6 @@ public final class SimilarWording {
     }
     searcher.setSimilarity(new BM25Similarity());
     searcher.setQueryCache(null);
-  }
-
-  /** Snowball's stop words include "should" and "were", which nearly every finding has. */
-  private static Analyzer english() {
-    try (InputStream words = SnowballFilter.class.getResourceAsStream("english_stop.txt")) {
-      return new EnglishAnalyzer(
-          WordlistLoader.getSnowballWordSet(Objects.requireNonNull(words), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Returns the positions of the texts with similar wording, most similar first. */
@@ -127,18 +106,10 @@ public final class SimilarWording {
   private static Map<String, List<String>> words(String original) {
     String text = withoutErasures(original);
     Map<String, List<String>> words = new LinkedHashMap<>();
-    try (TokenStream tokens = ENGLISH.tokenStream(FIELD, text)) {
-      CharTermAttribute stem = tokens.addAttribute(CharTermAttribute.class);
-      OffsetAttribute at = tokens.addAttribute(OffsetAttribute.class);
-      tokens.reset();
-      while (tokens.incrementToken()) {
-        words
-            .computeIfAbsent(stem.toString(), key -> new ArrayList<>())
-            .add(text.substring(at.startOffset(), at.endOffset()).toLowerCase(Locale.UK));
-      }
-      tokens.end();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (EnglishWords.Word word : EnglishWords.in(text)) {
+      words
+          .computeIfAbsent(word.stem(), key -> new ArrayList<>())
+          .add(text.substring(word.start(), word.end()).toLowerCase(Locale.UK));
     }
     return words;
   }
