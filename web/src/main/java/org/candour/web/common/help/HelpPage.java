@@ -2,34 +2,34 @@ package org.candour.web.common.help;
 
 import static java.util.Map.entry;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Node;
-import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
-import org.commonmark.renderer.text.TextContentRenderer;
 
 /**
- * One page of the user guide, rendered from {@code help/<topic>.md} on the classpath.
+ * One page of the user guide, as HTML.
  *
- * @param index whether this is the contents page
+ * @param anchor the id of its title
+ * @param contents links to its main headings, or none if the page is short
+ * @param content everything below the title
+ * @param index whether this is the list of guides
  */
-public record HelpPage(String title, SafeHtml content, boolean index) {
+public record HelpPage(
+    String title, String anchor, List<Link> contents, SafeHtml content, boolean index) {
   static final String INDEX = "index";
+
+  /** A page with more characters of text than this runs well beyond the first screen. */
+  private static final int LONG_PAGE = 2_000;
 
   private static final Map<String, String> CLASSES =
       Map.ofEntries(
-          entry("h1", "govuk-heading-xl"),
           entry("h2", "govuk-heading-l"),
           entry("h3", "govuk-heading-m"),
           entry("p", "govuk-body"),
@@ -41,37 +41,45 @@ public record HelpPage(String title, SafeHtml content, boolean index) {
           entry("table", "govuk-table cd-table"),
           entry("th", "govuk-table__header"),
           entry("td", "govuk-table__cell"));
-  private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create());
-  private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-  private static final TextContentRenderer PLAIN_TEXT = TextContentRenderer.builder().build();
-  private static final HtmlRenderer RENDERER =
-      HtmlRenderer.builder()
-          .extensions(EXTENSIONS)
-          .escapeHtml(true)
-          .attributeProviderFactory(context -> HelpPage::setAttributes)
-          .build();
 
   /** Returns the page on a topic, or empty if there is none. */
   static Optional<HelpPage> of(String topic) {
-    return markdown(topic).map(text -> render(text, topic.equals(INDEX)));
+    return HelpMarkdown.of(topic).map(markdown -> render(markdown, topic.equals(INDEX)));
   }
 
-  static HelpPage render(String markdown, boolean index) {
-    String title = markdown.lines().findFirst().orElse("").replaceFirst("^# ", "");
-    return new HelpPage(title, new SafeHtml(RENDERER.render(PARSER.parse(markdown))), index);
+  static HelpPage render(HelpMarkdown markdown, boolean index) {
+    List<HelpSection> sections = markdown.sections();
+    Set<String> ids = new HashSet<>(sections.stream().map(HelpSection::anchor).toList());
+    HtmlRenderer renderer =
+        HtmlRenderer.builder()
+            .extensions(HelpMarkdown.EXTENSIONS)
+            .escapeHtml(true)
+            .attributeProviderFactory(context -> HelpPage::setAttributes)
+            .attributeProviderFactory(
+                context -> (node, tag, attributes) -> keepMovedAnchor(attributes, ids))
+            .build();
+    StringBuilder html = new StringBuilder();
+    Node title = markdown.document().getFirstChild();
+    for (Node block = title.getNext(); block != null; block = block.getNext()) {
+      renderer.render(block, html);
+    }
+    HelpSection first = sections.get(0);
+    return new HelpPage(
+        first.title(),
+        first.anchor(),
+        index ? List.of() : contents(sections),
+        new SafeHtml(html.toString()),
+        index);
   }
 
-  private static Optional<String> markdown(String topic) {
-    if (!topic.matches("[a-z-]{1,40}")) {
-      return Optional.empty();
+  private static List<Link> contents(List<HelpSection> sections) {
+    if (sections.stream().mapToInt(section -> section.text().length()).sum() <= LONG_PAGE) {
+      return List.of();
     }
-    try (InputStream in = HelpPage.class.getResourceAsStream("/help/" + topic + ".md")) {
-      return in == null
-          ? Optional.empty()
-          : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return sections.stream()
+        .filter(section -> section.level() == 2)
+        .map(section -> section.link(""))
+        .toList();
   }
 
   /** Adds the design system's classes and the anchors, and turns links between files into URLs. */
@@ -80,7 +88,7 @@ public record HelpPage(String title, SafeHtml content, boolean index) {
       attributes.put("class", CLASSES.get(tag));
     }
     if (node instanceof Heading heading) {
-      attributes.put("id", anchor(heading));
+      attributes.put("id", HelpMarkdown.anchor(heading));
     }
     if (tag.equals("th")) {
       attributes.put("scope", "col");
@@ -90,13 +98,14 @@ public record HelpPage(String title, SafeHtml content, boolean index) {
     attributes.computeIfPresent("src", (name, link) -> link.replaceFirst("^\\.\\./", "/"));
   }
 
-  /** Names a heading as GitHub does, so that one link works in the repository and the service. */
-  private static String anchor(Heading heading) {
-    return PLAIN_TEXT
-        .render(heading)
-        .strip()
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^\\p{L}\\p{N}_ -]", "")
-        .replace(' ', '-');
+  /**
+   * Gives a link to another page's heading that heading's id, unless this page already uses it. So
+   * once a section has moved, its old address opens at the link to its new one.
+   */
+  private static void keepMovedAnchor(Map<String, String> attributes, Set<String> usedIds) {
+    String[] parts = attributes.getOrDefault("href", "").split("#", 2);
+    if (parts.length == 2 && !parts[0].isEmpty() && usedIds.add(parts[1])) {
+      attributes.put("id", parts[1]);
+    }
   }
 }

@@ -109,6 +109,7 @@ public class TemplateRenderer {
             ROOT + "erasure/parts.vm",
             ROOT + "family/parts.vm",
             ROOT + "contacts/parts.vm",
+            ROOT + "help/parts.vm",
             ROOT + "history/parts.vm",
             ROOT + "subjectaccess/parts.vm",
             ROOT + "actions/parts.vm",

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.web.common.Link;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,10 @@ class HelpPageTest {
 
   private static Document parse(HelpPage page) {
     return Jsoup.parse(page.content().html());
+  }
+
+  private static HelpPage render(String markdown) {
+    return HelpPage.render(HelpMarkdown.parse(markdown), false);
   }
 
   private static List<String> targets(String topic) {
@@ -65,8 +71,50 @@ class HelpPageTest {
     String[] parts = url.split("#", 2);
     String topic = parts[0].isEmpty() ? linkingTopic : parts[0].replaceFirst("^/help/", "");
     return HelpPage.of(topic)
-        .filter(page -> parts.length == 1 || parse(page).getElementById(parts[1]) != null)
+        .filter(page -> parts.length == 1 || hasHeading(page, parts[1]))
         .isPresent();
+  }
+
+  private static boolean hasHeading(HelpPage page, String anchor) {
+    return parse(page).select("h2, h3").eachAttr("id").contains(anchor);
+  }
+
+  @Test
+  void every_link_from_a_page_of_the_service_leads_to_a_guide_and_its_heading() throws IOException {
+    Pattern link = Pattern.compile("\"(/help/[^\"]+)\"");
+    List<String> urls = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/resources/pages"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        link.matcher(Files.readString(file)).results().forEach(url -> urls.add(url.group(1)));
+      }
+    }
+    assertThat(urls).isNotEmpty().allMatch(url -> isServed(url, HelpPage.INDEX));
+  }
+
+  @Test
+  void only_a_long_page_lists_its_main_headings() {
+    String markdown = "# Title\n\n## Book it\n\n### Rarely\n\n## Cancel it\n\n";
+
+    assertThat(render(markdown + "Short.").contents()).isEmpty();
+    assertThat(render(markdown + "Long. ".repeat(400)).contents())
+        .containsExactly(Link.to("Book it", "#book-it"), Link.to("Cancel it", "#cancel-it"));
+  }
+
+  @Test
+  void the_old_anchor_of_a_moved_section_is_on_the_first_link_to_it() {
+    Document page =
+        parse(
+            render(
+                """
+                # Title
+
+                [First](other.md#moved), [second](other.md#moved) and [another](other.md#kept).
+
+                ## Kept
+                """));
+
+    assertThat(page.select("#moved").eachText()).containsExactly("First");
+    assertThat(page.select("#kept").eachText()).containsExactly("Kept");
   }
 
   @ParameterizedTest
@@ -80,13 +128,14 @@ class HelpPageTest {
   void a_link_leads_to_a_heading_by_the_anchor_that_github_gives_it() {
     Document page =
         parse(
-            HelpPage.render(
+            render(
                 """
+                # Title
+
                 ## Sign-off, by the chair's `deputy`
 
                 [Late papers](packs.md#late-papers)
-                """,
-                false));
+                """));
 
     assertThat(page.select("h2").attr("id")).isEqualTo("sign-off-by-the-chairs-deputy");
     assertThat(page.select("a").attr("href")).isEqualTo("/help/packs#late-papers");
@@ -96,13 +145,14 @@ class HelpPageTest {
   void a_table_has_column_headers_and_the_style_of_the_design_system() {
     Document page =
         parse(
-            HelpPage.render(
+            render(
                 """
+                # Title
+
                 | File | Limit |
                 |---|---|
                 | `.pdf` | 60 MB |
-                """,
-                false));
+                """));
 
     assertThat(page.select(".govuk-table .govuk-table__header[scope=col]").eachText())
         .containsExactly("File", "Limit");
