@@ -30,8 +30,8 @@ public record HelpPage(
 
   private static final Map<String, String> CLASSES =
       Map.ofEntries(
-          entry("h2", "govuk-heading-l"),
-          entry("h3", "govuk-heading-m"),
+          entry("h2", "govuk-heading-m"),
+          entry("h3", "govuk-heading-s"),
           entry("p", "govuk-body"),
           entry("ul", "govuk-list govuk-list--bullet"),
           entry("ol", "govuk-list govuk-list--number"),

@@ -217,7 +217,7 @@ class SamplePagesTest {
     @Test
     void says_who_drew_what_from_what_and_how() {
       String html = page(sample(7, 23, same));
-      assertTrue(html.contains("<h1 class=\"govuk-heading-xl\">Sample of 7 cases</h1>"));
+      assertTrue(html.contains("<h1 class=\"govuk-heading-l\">Sample of 7 cases</h1>"));
       assertTrue(html.contains("Ann &lt;b&gt;, Scrutineer"));
       assertTrue(html.contains("14 January 2026 at 9:15am"));
       assertTrue(
@@ -259,7 +259,7 @@ class SamplePagesTest {
     @Test
     void says_plainly_what_is_not_shown_and_shows_no_number_of_cases() {
       String html = page(withheld(6));
-      assertTrue(html.contains("<h1 class=\"govuk-heading-xl\">Sample of cases</h1>"));
+      assertTrue(html.contains("<h1 class=\"govuk-heading-l\">Sample of cases</h1>"));
       assertTrue(html.contains("Some figures for this sample are hidden because"), html);
       assertEquals(2, html.split(">Not available to you<", -1).length - 1, html);
       assertTrue(html.contains("Number of cases: not available to you"), html);

@@ -33,6 +33,13 @@ class TemplateControlsTest {
     assertThat(containing("inBusinessUnit")).isEmpty();
   }
 
+    /** The demo's landing page is the only one with a display heading. */
+  @Test
+  void size_their_headings_on_one_scale() throws IOException {
+    String tooLarge = "(1[^>]*heading-xl|2[^>]*heading-x?l|[3-6][^>]*heading-(x?l|m))\\b";
+    assertThat(containing("<h" + tooLarge)).isSubsetOf("auth/demo.vm");
+  }
+
   /** Velocity prints the call of an unknown macro as text. */
   @Test
   void call_only_macros_that_exist() throws IOException {
