@@ -32,7 +32,7 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     return matter ? "record" : "case";
   }
 
-  static CaseIdentity of(CaseView view) {
+  public static CaseIdentity of(CaseView view) {
     return MatterView.of(view).map(CaseIdentity::ofMatter).orElseGet(() -> ofCase(view));
   }
 

@@ -33,6 +33,7 @@ import org.candour.engine.meetings.Handover;
 import org.candour.engine.meetings.HandoverContent;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CaseIdentity;
 import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;
@@ -155,7 +156,7 @@ final class StepForm {
     StepDocuments documents = documents(errors);
     StepPage page =
         new StepPage(
-            CaseHeader.name(view),
+            CaseIdentity.of(view),
             url(),
             caseUrl(),
             offer.label(),

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.form.Option;
+import org.candour.web.cases.CaseIdentity;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param onlyBy who must do it, if the user can only report it; otherwise empty
  */
 public record StepPage(
-    String caseTitle,
+    CaseIdentity identity,
     String action,
     String back,
     String heading,

@@ -44,6 +44,8 @@ import org.candour.web.cases.FlowErrors;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -75,6 +77,17 @@ class StepFormTest {
     CaseView view = CasePageFixture.withStep("stockport", "chair-decision").advance().view();
     Offer offer = offer(view, each -> each.act() == Offer.Act.DECIDE);
     assertTrue(render(view, offer).contains("What was referred"));
+  }
+
+  @Test
+  void keeps_the_case_banner_above_its_own_title() {
+    CaseView view = CasePageFixture.withStep("stockport", "chair-decision").advance().view();
+    Offer offer = offer(view, each -> each.act() == Offer.Act.DECIDE);
+
+    Document page = Jsoup.parse(render(view, offer));
+
+    assertThat(page.select(".cd-identity").text()).contains(view.reference());
+    assertThat(page.select("h1").eachText()).containsExactly(offer.label());
   }
 
   @Test
