@@ -35,6 +35,7 @@ import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Strictness;
 
 /** Parses requests for case commands. The {@code do} field selects the command. */
@@ -185,6 +186,9 @@ public final class CaseCommandParser {
         .forEach(
             (name, id) ->
                 json.optionalText(name).ifPresent(text -> details.put(id, new Value.Text(text))));
+    details.computeIfPresent(
+        Referrer.EMAIL,
+        (id, typed) -> new Value.Text(WorkEmailAddress.extract(typed.displayText())));
     return details;
   }
 

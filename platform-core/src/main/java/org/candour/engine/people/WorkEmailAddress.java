@@ -27,13 +27,19 @@ public final class WorkEmailAddress {
    */
   private static final Pattern WITH_NAME = Pattern.compile("(?:[^<>]*<|mailto:)([^<>]*?)>?[;,.]?");
 
+  /** What follows an address that was copied from a list of them. */
+  private static final Pattern SEPARATOR = Pattern.compile("(?<=.)[;,]$");
+
   private WorkEmailAddress() {}
 
-  /** Extracts the address from pasted text, removing surrounding spaces and any display name. */
+  /**
+   * Extracts the address from pasted text, without surrounding spaces, a display name or a closing
+   * separator. An apostrophe that a word processor has curled is made straight again.
+   */
   public static String extract(String typed) {
-    String text = typed.strip();
+    String text = SEPARATOR.matcher(typed.strip()).replaceFirst("").strip();
     Matcher named = WITH_NAME.matcher(text);
-    return named.matches() ? named.group(1).strip() : text;
+    return (named.matches() ? named.group(1).strip() : text).replaceAll("[‘’]", "'");
   }
 
   /** Returns whether the text is a valid address. */

@@ -20,6 +20,7 @@ import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Logo;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.people.ContactDetails;
+import org.candour.engine.people.WorkEmailAddress;
 import org.candour.proof.ByteString;
 
 /** Manages the contact details and logo on a partnership's letters and reports. */
@@ -88,7 +89,7 @@ public record LetterheadService(QueryRunner queries) {
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n")),
             update.telephone().strip(),
-            update.email().strip(),
+            WorkEmailAddress.extract(update.email()),
             logo.orElse(kept));
     errors.addAll(0, validate(row));
     if (!errors.isEmpty()) {
