@@ -36,8 +36,15 @@ public record WordingMismatch(
               + String.join("|", NUMBER_WORDS)
               + ")\\b(?! unchanged)(?:[ -](working day|day|week|month|hour|year)s?\\b)?");
 
+  /** A description quotes the names of steps and facts, whose numbers set nothing. */
+  private static final Pattern NAME = Pattern.compile("“[^“”]*”");
+
   /** A number as written, with its unit of time if it has one. */
   private record Amount(int number, String unit, String written) {
+    static List<Amount> setBy(List<String> description) {
+      return in(NAME.matcher(String.join(" ", description)).replaceAll("“”"));
+    }
+
     static List<Amount> in(String text) {
       return AMOUNT
           .matcher(text)
@@ -129,8 +136,8 @@ public record WordingMismatch(
       boolean sameWording,
       Set<String> national,
       EditablePolicy text) {
-    List<Amount> was = Amount.in(String.join(" ", change.was()));
-    List<Amount> is = Amount.in(String.join(" ", change.is()));
+    List<Amount> was = Amount.setBy(change.was());
+    List<Amount> is = Amount.setBy(change.is());
     List<Amount> written = Amount.in(message);
     List<Amount> fresh = is.stream().filter(amount -> !amount.isIn(was)).toList();
     Optional<Amount> stale =
@@ -196,7 +203,7 @@ public record WordingMismatch(
   }
 
   private static List<Amount> times(PolicyStatement statement) {
-    return Amount.in(String.join(" ", statement.lines().toList())).stream()
+    return Amount.setBy(statement.lines().toList()).stream()
         .filter(amount -> !amount.unit().isEmpty())
         .toList();
   }

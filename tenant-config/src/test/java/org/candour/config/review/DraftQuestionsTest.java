@@ -112,6 +112,56 @@ class DraftQuestionsTest {
   }
 
   @Test
+  void aLengthOfTimeInAnotherStepsNameIsNotASetting() {
+    String base =
+        put(
+            BASE,
+            STEPS + "look",
+            Map.of("duty", "Review @ 6 weeks", "who", "business-manager", "rule", "NA-C-10"));
+
+    assertThat(compare(base, withCheck(base, "72 hours")).mismatches()).isEmpty();
+    assertThat(compare(base, withCheck(base, "48 hours")).mismatches())
+        .extracting(WordingMismatch::suggested)
+        .containsExactly("48 hours check");
+  }
+
+  private static String withCheck(String base, String within) {
+    return put(
+        base,
+        STEPS + "check",
+        Map.of(
+            "duty",
+            "72-hour check",
+            "who",
+            "business-manager",
+            "after",
+            "look",
+            "rule",
+            "LO-A-01",
+            "says",
+            "72-hour check",
+            "cites",
+            "Panel",
+            "level",
+            "warn",
+            "limits",
+            List.of(
+                Map.of(
+                    "within",
+                    within,
+                    "of",
+                    "look",
+                    "rule",
+                    "LO-A-02",
+                    "says",
+                    "72-hour check",
+                    "cites",
+                    "Panel",
+                    "level",
+                    "warn"))));
+  }
+
+  @Test
   void aSharedRuleChangesOnlyHereUntilTheAuthorSaysEverywhere() {
     String old = rules(BASE).get("NA-C-05").text();
     for (String at : List.of("reviews.death-notice", "case duties.care-death-notice")) {
