@@ -3,19 +3,45 @@ package org.candour.application.common.sections;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Writes users' words as a report's Markdown, escaping only what would be read as structure. */
 public final class Markdown {
 
+  private static final Pattern LINE_WITHOUT_TABS = Pattern.compile("(?m)^[^\\t\\r\\n]++$");
   private static final Pattern BACKSLASH = Pattern.compile("\\\\(?=\\p{Punct})");
 
   /** The place to escape a line that looks like a heading, an item or a table's second line. */
   private static final Pattern STRUCTURE =
       Pattern.compile("^(?:(?=(?:#{1,6}|[-+*])\\s|[-|:\\s]++$)|\\d{1,9}(?=[.)]\\s))");
 
+  /**
+   * The place to escape a sign that Markdown reads as a mark but the editor does not offer, at the
+   * start of a line or an item.
+   */
+  private static final Pattern OTHER_MARK =
+      Pattern.compile("^\\h*+(?:(?:[-•◦▪]|\\d{1,9}[.)])\\h++)*+(?=(?:[+*#]|#{3,6}) )");
+
   private Markdown() {}
+
+  /**
+   * Returns what was typed into an editor, in which a line such as "+ 2 more" prints as it is. A
+   * line that was already saved keeps its meaning, as does one that was pasted with tabs.
+   */
+  public static String fromEditor(String typed, String saved) {
+    Set<String> savedLines = saved.lines().map(String::strip).collect(Collectors.toSet());
+    return LINE_WITHOUT_TABS
+        .matcher(typed)
+        .replaceAll(
+            line ->
+                Matcher.quoteReplacement(
+                    savedLines.contains(line.group().strip())
+                        ? line.group()
+                        : OTHER_MARK.matcher(line.group()).replaceFirst("$0\\\\")));
+  }
 
   /** Returns paragraphs that print as these words. */
   public static String escape(String words) {

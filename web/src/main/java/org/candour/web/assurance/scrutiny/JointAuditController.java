@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.Response;
 import org.candour.application.assurance.scrutiny.JointAuditService;
 import org.candour.application.assurance.scrutiny.JointAuditView;
 import org.candour.application.assurance.scrutiny.JointResult;
+import org.candour.application.common.sections.Markdown;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.http.MaxBodySize;
@@ -66,12 +67,13 @@ public class JointAuditController extends AbstractPageController {
   @Path("conclusions")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response saveConclusions(@PathParam("joint") String id, FormData data) {
-    return conclusionsFlow(open(id), "")
+    JointAuditView audit = open(id);
+    String text =
+        Markdown.fromEditor(data.verbatim(CONCLUSIONS.name()), audit.conclusions().asMarkdown());
+    return conclusionsFlow(audit, "")
         .submit(
             data,
-            options ->
-                audits.saveConclusions(
-                    account(), id, data.verbatim(CONCLUSIONS.name()), revision(data), options),
+            options -> audits.saveConclusions(account(), id, text, revision(data), options),
             result ->
                 respond(
                     result,

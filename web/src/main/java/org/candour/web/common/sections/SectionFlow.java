@@ -91,7 +91,8 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
 
   /** Saves the section, and continues with the report and the form as they then are. */
   public Response submit(
-      T report, FormData data, Saver<T> saver, BiFunction<T, FormData, Response> next) {
+      T report, FormData sent, Saver<T> saver, BiFunction<T, FormData, Response> next) {
+    FormData data = SectionInput.withOwnMarks(sent, withSaved(report, FormData.empty()));
     SectionEditor editor = editors.apply(report);
     FormData converted = SectionInput.converted(data);
     Optional<FormData> toConfirm = RecommendationFields.toConfirm(converted);

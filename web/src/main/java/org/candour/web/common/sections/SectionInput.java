@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.HashChain;
@@ -55,13 +57,22 @@ public record SectionInput(
 
   /** A box that is shown again loses its tabs, so a pasted table is converted first. */
   static FormData converted(FormData data) {
-    FormData converted = data;
+    return changed(data, box -> markdown(data, box));
+  }
+
+  /** Escapes the signs that are not the editor's marks, unless the saved boxes had those lines. */
+  static FormData withOwnMarks(FormData data, FormData saved) {
+    return changed(data, box -> Markdown.fromEditor(data.verbatim(box), saved.verbatim(box)));
+  }
+
+  private static FormData changed(FormData data, UnaryOperator<String> textOfBox) {
+    FormData changed = data;
     for (String box : data.fields().keySet()) {
       if (box.equals(TEXT) || (box.startsWith(ANSWER) && !box.equals(EVENTS))) {
-        converted = converted.with(box, markdown(data, box));
+        changed = changed.with(box, textOfBox.apply(box));
       }
     }
-    return converted;
+    return changed;
   }
 
   private static String markdown(FormData data, String box) {

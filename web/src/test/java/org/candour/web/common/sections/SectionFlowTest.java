@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.document.write.pdf.Passage;
 import org.candour.web.CasePageFixture;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.PageModel;
@@ -84,6 +86,29 @@ class SectionFlowTest {
         .hasPath("/report/sections/agencies");
     submit("Old", typed.with("quote", "s"));
     assertThat(saved).containsExactly("New", "New\n\nSchool: Tired.");
+  }
+
+  @Test
+  void keeps_a_sign_that_is_not_one_of_its_marks() {
+    submit(
+        "",
+        opened("")
+            .with("text", "+ 2 more\r\n# 3 referrals\n* see below\n\n## Next\n- + 1\n\n1. # 4"));
+
+    assertThat(ReportText.markdown(saved.get(0)).passages())
+        .containsExactly(
+            new Passage.Words("+ 2 more\n# 3 referrals\n* see below"),
+            new Passage.Subheading("Next"),
+            new Passage.Items(List.of(new Passage.Items.Item("", "+ 1", List.of()))),
+            new Passage.Items(List.of(new Passage.Items.Item("1.", "# 4", List.of()))));
+  }
+
+  @Test
+  void leaves_the_marks_of_saved_lines_and_of_lines_pasted_with_tabs() {
+    String old = "# Findings\n* One";
+    submit(old, opened(old).with("text", old + "\n*\tTwo\n\n+ 2 more"));
+
+    assertThat(saved).containsExactly(old + "\n*\tTwo\n\n\\+ 2 more");
   }
 
   @Test
