@@ -83,7 +83,8 @@ public final class DownloadResponses {
 
   /** Sends a list as an Excel workbook. */
   public static Response workbook(SpreadsheetDownload list) {
-    return download(list.name() + ".xlsx", SpreadsheetDownload.TYPE, list::writeTo).build();
+    return download(fileName(list.name(), ".xlsx"), SpreadsheetDownload.TYPE, list::writeTo)
+        .build();
   }
 
   /** Sends a subject access bundle as a zip file. */

@@ -2,7 +2,6 @@ package org.candour.web.cases;
 
 import java.util.Collection;
 import java.util.List;
-import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.progress.ReviewFilter;
@@ -53,11 +52,9 @@ public record CaseListFilters(
             : caller.framework().offeredCaseTypes();
     ReviewFilter chosen = filter.reviews();
     return new CaseListFilters(
-        List.of(
-            pick("open", "Live", filter.status()),
-            pick("concluded", "Concluded", filter.status()),
-            pick(JournalWriter.PASSED_ON, "Passed to another area", filter.status()),
-            pick(JournalWriter.MISTAKE, "Opened by mistake", filter.status())),
+        CaseListFilter.STATUSES.stream()
+            .map(status -> pick(status.id(), status.label(), filter.status()))
+            .toList(),
         types.stream().map(type -> pick(type.id(), type.name(), chosen.type())).toList(),
         types.stream()
             .flatMap(type -> ProgressOptions.stages(type).stream())

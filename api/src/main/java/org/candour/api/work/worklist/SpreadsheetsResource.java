@@ -93,8 +93,9 @@ public class SpreadsheetsResource extends AbstractResource {
         .map(
             figures ->
                 new SpreadsheetDownload(
-                    "figures-" + period.from() + "-to-" + period.to(),
-                    new ReviewStatisticsWorkbook(figures)))
+                        "figures-" + period.from() + "-to-" + period.to(),
+                        new ReviewStatisticsWorkbook(figures))
+                    .describedAs(figures.name(), List.of()))
         .map(DownloadResponses::workbook)
         .orElseThrow(ProblemException::notFound);
   }

@@ -62,7 +62,7 @@ public record MatterRegister(
     headings.add(SpreadsheetColumn.day("Due date"));
     headings.add(SpreadsheetColumn.number("Open actions"));
     return new SpreadsheetDownload(
-        type.id(),
+        type.id() + " (" + caller.framework().name() + ")",
         workbook ->
             workbook.sheet(
                 "Register",

@@ -287,6 +287,16 @@ public final class ListRows {
       this(mine, due, Ownership.CURRENT_TASKS);
     }
 
+    /** Describes it for the name of a file. */
+    public List<String> labels() {
+      String whose = mine ? "Mine" : "Everyone’s";
+      return switch (due) {
+        case ALL -> List.of(whose);
+        case OVERDUE -> List.of(whose, "Overdue");
+        case WEEK -> List.of(whose, "Due this week");
+      };
+    }
+
     /** What counts as a person's own work. */
     public enum Ownership {
       /** The tasks that they can do now. */

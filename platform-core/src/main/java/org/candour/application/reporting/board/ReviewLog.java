@@ -224,7 +224,7 @@ public record ReviewLog(
                         : SpreadsheetColumn.text(name, COLUMN_WIDTH))
             .toList();
     return new SpreadsheetDownload(
-        "Review log " + year.label(),
+        "Review log " + year.label() + " (" + caller.framework().name() + ")",
         workbook -> {
           workbook.sheet(
               "Reviews",

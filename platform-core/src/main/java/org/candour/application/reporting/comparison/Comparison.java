@@ -116,8 +116,13 @@ public record Comparison(
 
   public SpreadsheetDownload toSpreadsheet(Measure listed) {
     return new SpreadsheetDownload(
-        "figures-" + years.period().first() + "-to-" + years.period().last(),
-        new ComparisonWorkbook(this, listed));
+            "figures-" + years.period().first() + "-to-" + years.period().last(),
+            new ComparisonWorkbook(this, listed))
+        .describedAs(
+            partnerships.size() == 1
+                ? partnerships.get(0).name()
+                : Plural.count(partnerships.size(), "partnership"),
+            List.of(typeLabel(concept), listed.label()));
   }
 
   public GeneratedPaper toPaper() {
@@ -160,7 +165,13 @@ public record Comparison(
     passages.add(new Passage.Note(definitions(charts)));
     String title = "Comparison of partnerships";
     String dated = title + ", " + years.label();
-    return new GeneratedPaper(title, "OFFICIAL", passages, dated, Optional.empty(), List.of())
+    return new GeneratedPaper(
+            title,
+            "OFFICIAL",
+            passages,
+            dated + ", " + typeLabel(concept),
+            Optional.empty(),
+            List.of())
         .styled(
             new ReportStyle(typeLabel(concept) + ", " + years.label(), dated, Optional.empty()));
   }

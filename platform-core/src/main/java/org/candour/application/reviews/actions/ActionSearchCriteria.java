@@ -9,9 +9,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.store.actions.ActionFilter;
 import org.candour.application.common.store.history.PastItem;
+import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.candour.engine.summary.ActionSummary;
 
@@ -59,6 +62,19 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
   /** Returns criteria that match all open actions. */
   public static ActionSearchCriteria open() {
     return new ActionSearchCriteria("", "", ProgressFilter.OPEN, "");
+  }
+
+  /** Describes them for the name of a file, without the text, which may be a person's name. */
+  List<String> labels(Framework framework) {
+    return Stream.of(
+            Stream.of(which.label()),
+            framework.register().agencies().stream()
+                .filter(listed -> listed.id().equals(agency))
+                .map(Agency::name),
+            Stream.ofNullable(framework.reviews().get(type)).map(ReviewType::name),
+            Stream.of("Search results").filter(label -> !text.isBlank()))
+        .flatMap(Function.identity())
+        .toList();
   }
 
   ActionFilter filter(LocalDate today) {

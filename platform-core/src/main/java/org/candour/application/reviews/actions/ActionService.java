@@ -200,13 +200,17 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
   /** Exports the matching actions as a spreadsheet. */
   public SpreadsheetDownload file(TenantUser user, ActionSearchCriteria criteria) {
     LocalDate today = LondonTime.dayOf(queries.now());
-    return new SpreadsheetDownload(
-        "actions-" + today,
-        new ActionExport(
-            queries
-                .read(user, request -> new ActionListQuery(request).unpaged(criteria, true))
-                .orElse(List.of()),
-            today));
+    String name = "actions-" + today;
+    return queries
+        .read(
+            user,
+            request ->
+                new SpreadsheetDownload(
+                        name,
+                        new ActionExport(
+                            new ActionListQuery(request).unpaged(criteria, true), today))
+                    .describedAs(request.framework().name(), criteria.labels(request.framework())))
+        .orElseGet(() -> new SpreadsheetDownload(name, new ActionExport(List.of(), today)));
   }
 
   /** Returns the ids of overdue actions, by case reference. */

@@ -20,6 +20,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.FamilyMember;
 
@@ -206,14 +207,31 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
    */
   public SpreadsheetDownload casesFile(
       TenantUser user, String text, CaseListFilter filter, List<String> found) {
-    return new SpreadsheetDownload(
-        "cases-" + today(), new CaseListExport(queries, user, text, filter, found));
+    SpreadsheetDownload file =
+        new SpreadsheetDownload(
+            "cases-" + today(), new CaseListExport(queries, user, text, filter, found));
+    return describe(
+        file,
+        user,
+        framework ->
+            found.isEmpty()
+                ? filter.labels(framework, !text.isBlank())
+                : CaseListFilter.NONE.labels(framework, true));
   }
 
   /** Exports deadlines as a spreadsheet, both in cases and outside them. */
   public SpreadsheetDownload dueFile(TenantUser user, ListRows.WorkFilter which) {
-    return new SpreadsheetDownload(
-        "deadlines-" + today(), new DeadlineExport(queries, user, which));
+    SpreadsheetDownload file =
+        new SpreadsheetDownload("deadlines-" + today(), new DeadlineExport(queries, user, which));
+    return describe(file, user, framework -> which.labels());
+  }
+
+  private SpreadsheetDownload describe(
+      SpreadsheetDownload file, TenantUser user, Function<Framework, List<String>> filters) {
+    return queries
+        .read(user, RequestContext::framework)
+        .map(framework -> file.describedAs(framework.name(), filters.apply(framework)))
+        .orElse(file);
   }
 
   private LocalDate today() {

@@ -1,5 +1,6 @@
 package org.candour.application.work.worklist;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.candour.application.Casework;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
@@ -24,9 +26,12 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.document.write.xlsx.WorkbookReadBack;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DelayKind;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.BulkCaseInserter;
 import org.candour.persistence.OnDatabase;
@@ -48,6 +53,40 @@ class ListExportTest {
 
   private static List<String> column(SpreadsheetDownload file, int column) throws IOException {
     return rows(file).stream().map(row -> row.get(column)).toList();
+  }
+
+  @Test
+  void is_named_for_its_partnership_and_filter_but_never_for_typed_text(TestStore db) {
+    Casework casework = RequestedReturnsFixture.referred(db).casework();
+    TenantUser ann = db.user("ann");
+    Framework policy = casework.partnerships().caller(ann).orElseThrow().framework();
+    ReviewType type = policy.caseTypes().get(0);
+    ListService lists = casework.lists();
+    CaseListFilter chosen = new CaseListFilter("open", new ReviewFilter(type.id(), "", ""));
+    CaseListFilter typed = new CaseListFilter("Reed", new ReviewFilter("Reed", "Reed", "Reed"));
+    String start = " (" + policy.name();
+
+    assertThat(lists.casesFile(ann, "", CaseListFilter.NONE, List.of()).name())
+        .startsWith("cases-")
+        .endsWith(start + ")");
+    assertThat(lists.casesFile(ann, "", chosen, List.of()).name())
+        .endsWith(start + ", Live, " + type.name() + ")");
+    assertThat(lists.casesFile(ann, "Reed", typed, List.of()).name())
+        .endsWith(start + ", Search results)");
+    assertThat(
+            lists
+                .dueFile(ann, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.OVERDUE))
+                .name())
+        .endsWith(start + ", Mine, Overdue)");
+    assertThat(
+            casework
+                .actions()
+                .file(
+                    ann,
+                    new ActionSearchCriteria(
+                        "Reed", type.id(), ActionSearchCriteria.ProgressFilter.CLOSED, "Reed"))
+                .name())
+        .endsWith(start + ", Closed, " + type.name() + ", Search results)");
   }
 
   @Test
