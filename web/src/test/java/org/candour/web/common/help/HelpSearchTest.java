@@ -31,6 +31,7 @@ class HelpSearchTest {
     "chasing returns, returns#chase-a-return",
     "I can't sign in, agency-contact#if-you-cannot-sign-in",
     "what is a legal hold, records#legal-holds",
+    "record a decision, meetings#record-the-decision",
     "bank holiday, non-working-days#bank-holidays",
     "appointing reviewers, reviews#appoint-a-reviewer"
   })
