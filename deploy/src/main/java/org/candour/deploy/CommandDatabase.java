@@ -70,7 +70,7 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
       return write(task);
     }
     try (BackupDatabaseAccount account =
-        BackupDatabaseAccount.create(installation.database(), home())) {
+        BackupDatabaseAccount.create(installation.database(settings), home())) {
       return task.run(account.login(), home());
     }
   }
@@ -89,7 +89,8 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
       if (isExternal()) {
         return write(task);
       }
-      try (EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home)) {
+      try (EmbeddedDatabase database =
+          EmbeddedDatabase.start(installation.database(settings), home)) {
         return task.run(database.owner(), home.folder());
       }
     }

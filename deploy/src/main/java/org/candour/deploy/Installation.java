@@ -3,6 +3,8 @@ package org.candour.deploy;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.candour.deploy.database.MariaDbBinaries;
+import org.candour.deploy.database.MariaDbLocator;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
@@ -68,9 +70,9 @@ public record Installation(Path folder) {
     return folder.resolve("lib/third-party/class-path.jar");
   }
 
-  /** Returns the directory of the bundled MariaDB binaries. */
-  Path database() {
-    return folder.resolve("mariadb");
+  /** Returns the embedded database's programs: the bundled MariaDB, or else an installed one. */
+  MariaDbBinaries database(LauncherSettings settings) throws StartupException {
+    return MariaDbLocator.locate(folder.resolve("mariadb"), settings);
   }
 
   /**

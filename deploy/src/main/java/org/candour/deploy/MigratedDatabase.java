@@ -62,7 +62,7 @@ record MigratedDatabase(DatabaseLogin owner, DatabaseLogin runtime, Runnable sto
       LauncherSettings settings, Installation installation, DataDirectory home)
       throws StartupException {
     PreUpgradeBackup before = PreUpgradeBackup.fromSettings(settings, home.folder());
-    EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(), home);
+    EmbeddedDatabase database = EmbeddedDatabase.start(installation.database(settings), home);
     try {
       return new MigratedDatabase(
           database.owner(),

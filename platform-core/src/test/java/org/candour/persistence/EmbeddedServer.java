@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * An embedded MariaDB for tests, stored under {@code target} where possible and listening on a free
- * local port.
+ * local port. Like the demo, it uses an installed server where the bundled one cannot run.
  */
 record EmbeddedServer(DB db) {
   private static final String PASSWORD = "owner of the tests";
@@ -72,6 +72,9 @@ record EmbeddedServer(DB db) {
     DBConfigurationBuilder settings = DBConfigurationBuilder.newBuilder();
     settings.setPort(port);
     settings.setBaseDir(programs.toFile());
+    if (InstalledMariaDb.isWanted()) {
+      InstalledMariaDb.onPath().applyTo(settings, home);
+    }
     settings.setLibDir(programs.resolve("libs").toFile());
     settings.setDataDir(home.resolve("data").toFile());
     settings.setTmpDir(home.resolve("tmp").toString());

@@ -20,12 +20,12 @@ public final class BackupDatabaseAccount implements AutoCloseable {
   /** The SQL that drops the account. */
   static final String DROP_ACCOUNT_SQL = "DROP USER IF EXISTS " + NAME + "@'%';";
 
-  private final Path programs;
+  private final MariaDbBinaries programs;
   private final Path data;
   private final FileChannel lock;
   private final DatabaseLogin login;
 
-  private BackupDatabaseAccount(Path programs, Path data, FileChannel lock)
+  private BackupDatabaseAccount(MariaDbBinaries programs, Path data, FileChannel lock)
       throws StartupException {
     this.programs = programs;
     this.data = data;
@@ -45,7 +45,8 @@ public final class BackupDatabaseAccount implements AutoCloseable {
   }
 
   /** Creates the account in the database of the service running on this data directory. */
-  public static BackupDatabaseAccount create(Path programs, Path home) throws StartupException {
+  public static BackupDatabaseAccount create(MariaDbBinaries programs, Path home)
+      throws StartupException {
     Path folder = home.toAbsolutePath().normalize().resolve("database");
     try {
       FileChannel lock =
@@ -73,7 +74,7 @@ public final class BackupDatabaseAccount implements AutoCloseable {
       Process client =
           new ProcessBuilder(
                   List.of(
-                      programs.resolve("bin/mariadb").toString(),
+                      programs.client().toString(),
                       "--no-defaults",
                       "--skip-ssl",
                       "--batch",

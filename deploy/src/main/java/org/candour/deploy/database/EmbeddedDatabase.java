@@ -48,20 +48,21 @@ public final class EmbeddedDatabase implements AutoCloseable {
   }
 
   /**
-   * Starts the server from the binaries in {@code programs} on the data in {@code home},
-   * initialising the data first if necessary. Any orphaned server still running on the same data is
-   * stopped beforehand.
+   * Starts the server on the data in {@code home}, initialising the data first if necessary. Any
+   * orphaned server still running on the same data is stopped beforehand.
    */
-  public static EmbeddedDatabase start(Path programs, DataDirectory home) throws StartupException {
-    return start(programs, home, STATEMENT_TIMEOUT);
+  public static EmbeddedDatabase start(MariaDbBinaries server, DataDirectory home)
+      throws StartupException {
+    return start(server, home, STATEMENT_TIMEOUT);
   }
 
-  static EmbeddedDatabase start(Path programs, DataDirectory home, Duration longestStatement)
+  static EmbeddedDatabase start(
+      MariaDbBinaries server, DataDirectory home, Duration longestStatement)
       throws StartupException {
-    MariaDbBinaries server = MariaDbBinaries.in(programs);
     Path folder = home.folder("database");
     PidFile pid = new PidFile(folder.resolve("server.pid"));
     MariaDbDataFolder data = new MariaDbDataFolder(folder.resolve("data"));
+    data.requireUsableBy(server);
     pid.stopOrphan(data.path());
     data.prepare(server);
     MariaDbOptions options =

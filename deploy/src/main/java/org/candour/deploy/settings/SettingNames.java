@@ -28,6 +28,7 @@ public final class SettingNames {
           "candour.db.owner.user",
           "candour.db.password",
           "candour.db.password.file",
+          "candour.db.prefer-installed",
           "candour.db.url",
           "candour.db.user",
           "candour.demonstration",

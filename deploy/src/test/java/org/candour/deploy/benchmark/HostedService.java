@@ -26,6 +26,7 @@ import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.database.DatabaseLogin;
 import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.database.TestMariaDb;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
@@ -93,9 +94,8 @@ record HostedService(
 
   /** Adds partnerships to the data directory of a stopped demo. */
   static void fill(Path folder, int copies, int casesEach) throws Exception {
-    Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb");
     try (DataDirectory home = DataDirectory.acquire(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(programs, home)) {
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home)) {
       DatabaseLogin owner = database.owner();
       assertThat(new DatabaseClient(folder).query("set global innodb_compression_level = 1"))
           .isEmpty();
@@ -142,9 +142,8 @@ record HostedService(
   /** Executes statements in the database of a stopped demo, until one fails. */
   @SuppressWarnings("try") // the client reaches the database through its socket
   static void whileStopped(Path folder, String... statements) throws Exception {
-    Path programs = Path.of(System.getProperty("candour.test.dist"), "mariadb");
     try (DataDirectory home = DataDirectory.acquire(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(programs, home)) {
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home)) {
       new DatabaseClient(folder)
           .query("use candour; " + String.join("; ", statements))
           .lines()

@@ -29,7 +29,7 @@ class EmbeddedDatabaseTest {
   @BeforeAll
   static void start() throws StartupException {
     home = DataDirectory.acquire(TestDataDirectories.fresh());
-    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home, Duration.ofSeconds(1));
+    database = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home, Duration.ofSeconds(1));
   }
 
   @AfterAll

@@ -57,7 +57,7 @@ class KilledProcessTest {
     Files.createDirectories(folder.resolve("database/data-being-made"));
     Files.writeString(folder.resolve("database/data-being-made/ibdata1"), "half");
     try (DataDirectory home = DataDirectory.acquire(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home)) {
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home)) {
       assertTrue(
           Files.isDirectory(home.folder().resolve("database/data/mysql")), database::toString);
     }
@@ -93,7 +93,7 @@ class KilledProcessTest {
 
   private void startAndRead() throws StartupException, SQLException {
     try (DataDirectory home = DataDirectory.acquire(folder);
-        EmbeddedDatabase database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
+        EmbeddedDatabase database = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home);
         Connection connection =
             DriverManager.getConnection(
                 database.owner().url(), database.owner().user(), database.owner().password());

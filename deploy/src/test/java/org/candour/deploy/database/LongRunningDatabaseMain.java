@@ -11,8 +11,7 @@ final class LongRunningDatabaseMain {
 
   public static void main(String[] arguments) throws Exception {
     EmbeddedDatabase database =
-        EmbeddedDatabase.start(
-            TestDataDirectories.PROGRAMS, DataDirectory.acquire(Path.of(arguments[0])));
+        EmbeddedDatabase.start(TestMariaDb.PROGRAMS, DataDirectory.acquire(Path.of(arguments[0])));
     System.out.println(database.owner().url());
     System.out.println(database.owner().password());
     Thread.currentThread().join();

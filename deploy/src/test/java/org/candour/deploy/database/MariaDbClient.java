@@ -9,12 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs SQL scripts with the bundled command-line client. */
+/** Runs SQL scripts with the command-line client. */
 final class MariaDbClient {
   private MariaDbClient() {}
 
   static ProcessBuilder command(String... options) {
-    Path program = TestDataDirectories.PROGRAMS.resolve("bin/mariadb").toAbsolutePath();
+    Path program = TestMariaDb.PROGRAMS.client();
     ProcessBuilder command = new ProcessBuilder(program.toString(), "--no-defaults", "--skip-ssl");
     command.command().addAll(List.of(options));
     return command.redirectErrorStream(true);

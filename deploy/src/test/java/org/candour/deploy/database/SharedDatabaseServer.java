@@ -29,7 +29,7 @@ final class SharedDatabaseServer {
 
   private static EmbeddedDatabase start() {
     try (DataDirectory home = DataDirectory.acquire(HOME)) {
-      EmbeddedDatabase server = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
+      EmbeddedDatabase server = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home);
       administer(
           "set global innodb_flush_log_at_trx_commit = 0, sync_frm = 0, innodb_compression_level = 1,"
               + " innodb_stats_persistent = 0, table_definition_cache = 2000;");

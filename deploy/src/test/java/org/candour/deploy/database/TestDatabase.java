@@ -67,7 +67,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Starts a server with the production settings, and returns its database without migrating. */
   public static TestDatabase onOwnServer(DataDirectory home) throws StartupException {
-    EmbeddedDatabase server = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
+    EmbeddedDatabase server = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home);
     return new TestDatabase(server, "candour", false, server::close);
   }
 

@@ -2,9 +2,10 @@ package org.candour.deploy.launch;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.candour.deploy.database.TestMariaDb;
 
 /**
- * Runs the bundled database client against a running service through the local socket, as
+ * Runs the database client against a running service through the local socket, as
  * docs/embedded-database.md describes for administrators.
  */
 public record DatabaseClient(Path home) {
@@ -19,9 +20,8 @@ public record DatabaseClient(Path home) {
 
   /** Returns the client's command, which reads statements from its input. */
   public ProcessBuilder command() {
-    Path program = Path.of(System.getProperty("candour.test.dist"), "mariadb/bin/mariadb");
     return new ProcessBuilder(
-            program.toAbsolutePath().toString(),
+            TestMariaDb.PROGRAMS.client().toString(),
             "--no-defaults",
             "--skip-ssl",
             "--skip-column-names",

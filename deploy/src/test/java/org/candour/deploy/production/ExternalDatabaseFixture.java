@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.database.TestMariaDb;
 import org.candour.deploy.launch.CommandRun;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.settings.DataDirectory;
@@ -29,8 +30,6 @@ import org.candour.persistence.StandaloneStoreFactory;
  */
 final class ExternalDatabaseFixture implements AutoCloseable {
   private static final Path PAGE = Path.of("docs/install.md");
-  private static final Path PROGRAMS =
-      Path.of(System.getProperty("candour.test.dist"), "mariadb").toAbsolutePath();
 
   static final String OWNER = "candour_owner";
   static final String OWNER_PASSWORD = "the \"owner\" of all";
@@ -75,7 +74,7 @@ final class ExternalDatabaseFixture implements AutoCloseable {
       throws StartupException, IOException, InterruptedException, SQLException {
     DataDirectory home =
         DataDirectory.acquire(Path.of("target/it", "foreign-" + UUID.randomUUID()));
-    EmbeddedDatabase server = EmbeddedDatabase.start(PROGRAMS, home);
+    EmbeddedDatabase server = EmbeddedDatabase.start(TestMariaDb.PROGRAMS, home);
     Administrator root =
         sql -> CommandRun.of(new DatabaseClient(home.folder()).command(), sql).expect(0);
     root.does("drop database candour; drop user candour_owner, candour_runtime;" + statements());
