@@ -3,8 +3,10 @@ package org.candour.deploy.browser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -24,16 +26,18 @@ public record Chromium(Playwright playwright, Browser browser) implements AutoCl
 
   private static final Path FONTS = Path.of("src/test/resources/fonts.conf").toAbsolutePath();
 
+  private static Path program() {
+    String name = System.getenv().getOrDefault("CANDOUR_CHROMIUM", "chromium-headless-shell");
+    return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        .map(folder -> Path.of(folder).resolve(name))
+        .filter(Files::isExecutable)
+        .findFirst()
+        .orElseThrow(
+            () -> new IllegalStateException("The browser tests need " + name + ". Install it."));
+  }
+
   public static Chromium start() {
-    Path program =
-        Path.of(
-            System.getenv().getOrDefault("CANDOUR_CHROMIUM", "/usr/bin/chromium-headless-shell"));
-    if (!Files.isExecutable(program)) {
-      throw new IllegalStateException(
-          "The browser tests need Chromium, and "
-              + program
-              + " is not there: install Debian's package chromium-headless-shell.");
-    }
+    Path program = program();
     Playwright playwright =
         Playwright.create(
             new Playwright.CreateOptions()

@@ -22,6 +22,8 @@ public final class JavaCommand {
           // a small initial heap is collected dozens of times during startup
           "-Xms1280m",
           "-XX:NewRatio=1",
+          // only Linux has the next option
+          "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UseTransparentHugePages",
           "-XX:MetaspaceSize=256m",
           "-Xmx1280m");
