@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
@@ -14,6 +15,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.quorum.Quorum;
@@ -38,16 +40,54 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     return Sentence.capitalise(step.owner().name());
   }
 
+  /**
+   * Returns the time limits that the engine applies: the step's own, those counted back from a
+   * later step, and those of the case duty for which it is another name.
+   */
+  public List<TimeLimit> limits() {
+    return Stream.of(step.limits(), review.impliedLimits(step.id()), limitsOfCaseDuty())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private List<TimeLimit> limitsOfCaseDuty() {
+    return step.sameAs()
+        .flatMap(id -> framework.ofCase().flatMap(duties -> duties.step(id)))
+        .map(Step::limits)
+        .orElse(List.of());
+  }
+
   /** Describes the time limits that set a due date or, if there are none, the first other limit. */
   public String deadline() {
-    List<String> deadlines =
-        step.limits().stream()
-            .filter(limit -> limit.shape().hasDeadline())
-            .map(this::limit)
-            .toList();
+    return statedDeadline().orElse(NOT_SET);
+  }
+
+  /** The same as {@link #deadline}, but empty if no limit applies. */
+  public Optional<String> statedDeadline() {
+    return deadlineOfEachItem().or(this::deadlineOfLimits);
+  }
+
+  private Optional<String> deadlineOfLimits() {
+    List<TimeLimit> limits = limits();
+    List<TimeLimit> dated = limits.stream().filter(limit -> limit.shape().hasDeadline()).toList();
+    boolean alsoLocal = dated.stream().anyMatch(limit -> !limit.rule().national());
+    List<String> deadlines = dated.stream().map(limit -> limit(limit) + (alsoLocal && limit.rule().national() ? " (national limit)" : "")).distinct().toList();
     return deadlines.isEmpty()
-        ? step.limits().stream().findFirst().map(this::limit).orElse(NOT_SET)
-        : String.join(". ", deadlines);
+        ? limits.stream().findFirst().map(this::limit)
+        : Optional.of(String.join(". ", deadlines));
+  }
+
+  /** A step that is repeated for one of these lists takes its dates from the items. */
+  private Optional<String> deadlineOfEachItem() {
+    StepItems items = step.items();
+    if (items.isFor(StepItems.ForEach.PROMISE)) {
+      return Optional.of("The date promised to the family");
+    } else if (items.isFor(StepItems.ForEach.URGENT_CONCERN)) {
+      return Optional.of("The day that the concern is raised");
+    }
+    return items
+        .checkAfterMonths()
+        .map(months -> Plural.count(months, "month") + " after each action is completed");
   }
 
   /** Describes one of the step's time limits. */

@@ -103,6 +103,11 @@ public final class PlayedReview {
     return status().step(step).orElseThrow();
   }
 
+  /** Returns the status of a duty of the case itself. */
+  public StepStatus caseDuty(String step) {
+    return run.status().caseDuties().orElseThrow().step(step).orElseThrow();
+  }
+
   public CaseFile caseFile() {
     return run.caseFile();
   }
