@@ -1,6 +1,10 @@
 package org.candour.engine.progress;
 
 import java.util.List;
+import java.util.Map;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepLabels;
 import org.candour.engine.assessment.StepStatus;
 
 /**
@@ -11,6 +15,11 @@ import org.candour.engine.assessment.StepStatus;
 public record ReviewStage(String name, State state, List<StepStatus> steps) {
   public ReviewStage {
     steps = List.copyOf(steps);
+  }
+
+  /** Returns the steps of each stage after the referral, in order. A step may be in no stage. */
+  public static Map<StepLabels.Stage, List<Step>> stepsOf(ReviewType type) {
+    return PathwayOutline.of(type).stages();
   }
 
   public boolean contains(String step) {

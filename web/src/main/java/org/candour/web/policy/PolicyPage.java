@@ -2,10 +2,14 @@ package org.candour.web.policy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyTopic;
 import org.candour.domain.framework.Framework;
@@ -87,7 +91,11 @@ public record PolicyPage(
         + " version.";
   }
 
-  static PolicyPage of(PolicyOutline outline, PolicyReader.Header header, int warnings) {
+  static PolicyPage of(
+      PolicyOutline outline,
+      Optional<Framework> framework,
+      PolicyReader.Header header,
+      int warnings) {
     List<Link> checks = new ArrayList<>();
     List<Shortcut> shortcuts = new ArrayList<>();
     int assumptions = outline.policy().rulesToConfirm().size();
@@ -108,17 +116,34 @@ public record PolicyPage(
         .forEach(shortcuts::add);
     outline.policy().rules().forEach(rule -> shortcuts.add(shortcut(outline, rule)));
     return new PolicyPage(
-        outline.version(), outline.url(), header, groups(outline, checks), shortcuts);
+        outline.version(),
+        outline.url(),
+        header,
+        groups(outline, otherBusiness(framework), checks),
+        shortcuts);
   }
 
-  private static List<Group> groups(PolicyOutline outline, List<Link> checks) {
+  /** Returns the paths of the types that are not reviews of a person's case. */
+  private static Set<String> otherBusiness(Optional<Framework> framework) {
+    return framework.stream()
+        .flatMap(found -> found.reviews().values().stream())
+        .filter(type -> type.isMatter() || type.isAssurance() || type.isEscalation())
+        .map(PathwayGraph::path)
+        .collect(Collectors.toSet());
+  }
+
+  private static List<Group> groups(
+      PolicyOutline outline, Set<String> otherBusiness, List<Link> checks) {
     List<Link> reviews = new ArrayList<>();
+    List<Link> business = new ArrayList<>();
     List<Link> bodies = new ArrayList<>();
     List<Link> general = new ArrayList<>();
     List<Link> reference = new ArrayList<>();
     for (PolicyTopic topic : outline.childrenOf("")) {
       if (topic.path().equals("bodies")) {
         outline.childrenOf(topic.id()).forEach(body -> bodies.add(outline.link(body)));
+      } else if (otherBusiness.contains(topic.path())) {
+        business.add(outline.link(topic));
       } else if (topic.path().startsWith("reviews.")) {
         reviews.add(outline.link(topic));
       } else if (topic.terms().isEmpty()) {
@@ -128,9 +153,10 @@ public record PolicyPage(
       }
     }
     return Stream.of(
-            new Group("Types of review", reviews),
+            new Group("Case reviews", reviews),
             new Group("Boards, panels and groups", bodies),
             new Group("General rules", general),
+            new Group("Other business", business),
             new Group("Reference", reference),
             new Group("Check and print", checks))
         .filter(group -> !group.links().isEmpty())

@@ -104,7 +104,9 @@ public record PolicyReader(
 
   private View contents(Page index) {
     return new View(
-        "policy/policy.vm", index, PolicyPage.of(outline, header.get(), warnings.get().size()));
+        "policy/policy.vm",
+        index,
+        PolicyPage.of(outline, framework, header.get(), warnings.get().size()));
   }
 
   private View list(Page index, PolicyListPage model) {

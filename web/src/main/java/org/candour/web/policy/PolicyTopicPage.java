@@ -20,6 +20,7 @@ import org.candour.web.common.Urls;
 import org.candour.web.policy.PolicyPage.RuleNote;
 import org.candour.web.policy.diagram.Diagram;
 import org.candour.web.policy.diagram.DiagramFactory;
+import org.candour.web.policy.diagram.StageDiagram;
 
 /**
  * View model of one topic of a policy, or of all of them for printing.
@@ -29,7 +30,8 @@ import org.candour.web.policy.diagram.DiagramFactory;
  * @param children the topics below this one, such as a review's steps
  * @param previous the sibling before this one, if any
  * @param next the sibling after this one, if any
- * @param pathway the diagram, if the topic is a review type
+ * @param stages the diagram, if the topic is a review type that has stages
+ * @param pathway the diagram, if the topic is a review type that has none
  * @param editPathway the URL for editing the diagram; empty if the user may not
  */
 public record PolicyTopicPage(
@@ -42,6 +44,7 @@ public record PolicyTopicPage(
     List<Child> children,
     List<Link> previous,
     List<Link> next,
+    List<StageDiagram> stages,
     List<Diagram> pathway,
     String editPathway) {
 
@@ -85,6 +88,8 @@ public record PolicyTopicPage(
     List<PolicyTopic> siblings =
         topic.parentId().isEmpty() ? List.of(topic) : outline.childrenOf(topic.parentId());
     int position = siblings.indexOf(topic);
+    Optional<StageDiagram> stages =
+        review.flatMap(type -> StageDiagram.of(framework.orElseThrow(), type, urlOfPath));
     return new PolicyTopicPage(
         outline.version(),
         outline.url(),
@@ -97,7 +102,9 @@ public record PolicyTopicPage(
             .toList(),
         position == 0 ? List.of() : List.of(outline.link(siblings.get(position - 1))),
         siblings.stream().skip(position + 1L).limit(1).map(outline::link).toList(),
+        stages.stream().toList(),
         review.stream()
+            .filter(type -> stages.isEmpty())
             .map(type -> DiagramFactory.readOnly(framework.orElseThrow(), type, urlOfPath))
             .toList(),
         review
@@ -115,6 +122,7 @@ public record PolicyTopicPage(
         "The whole policy",
         outline.policy().partnership(),
         outline.topics().map(topic -> block(topic, topic.title(), anchored)).toList(),
+        List.of(),
         List.of(),
         List.of(),
         List.of(),

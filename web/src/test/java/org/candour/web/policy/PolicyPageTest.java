@@ -29,6 +29,8 @@ import org.candour.web.common.Page;
 import org.candour.web.common.RuleLink;
 import org.candour.web.policy.PolicyListPage.Item;
 import org.candour.web.policy.PolicyPage.WarningView;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,6 +102,36 @@ class PolicyPageTest {
         .filteredOn(child -> child.href().endsWith("-agency-information"))
         .singleElement()
         .satisfies(step -> assertThat(step.summary()).contains("10 working days"));
+  }
+
+  @Test
+  void list_case_reviews_first_and_other_business_apart() {
+    List<PolicyPage.Group> groups = ((PolicyPage) open(reader(MK), "", "").model()).groups();
+
+    assertThat(groups.get(0).links())
+        .extracting(Link::href)
+        .contains(URL + "?section=review-child-rapid-review")
+        .doesNotContain(URL + "?section=review-multi-agency-audit");
+    assertThat(groups)
+        .filteredOn(group -> group.title().equals("Other business"))
+        .flatExtracting(PolicyPage.Group::links)
+        .extracting(Link::text)
+        .contains("Financial risk", "Partnership bulletin");
+  }
+
+  @Test
+  void open_a_diagram_on_its_stages_which_hold_every_step_once() {
+    Document page = Jsoup.parse(html(reader(MK), "review-child-rapid-review", ""));
+
+    assertThat(page.select("ol.app-stages summary")).hasSize(7);
+    assertThat(page.select(".app-canvas details[open]")).isEmpty();
+    assertThat(page.select(".app-stage .app-step"))
+        .hasSize(MK.pathway("child-rapid-review").orElseThrow().steps().size() + 1);
+    assertThat(page.select("#step-national-panel-notice").text())
+        .contains("National rule", "5 working days");
+    assertThat(page.select(".app-canvas").text())
+        .contains("After the referral")
+        .doesNotContain("Not set", "Starts after");
   }
 
   @Test

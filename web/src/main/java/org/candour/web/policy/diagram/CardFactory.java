@@ -101,7 +101,7 @@ record CardFactory(
         compare(facts(summary, showsOrder), old.map(before -> facts(before, showsOrder)));
     List<Tag> tags = new ArrayList<>();
     if (step.rule().national()
-        || step.limits().stream().anyMatch(limit -> limit.rule().national())) {
+        || summary.limits().stream().anyMatch(limit -> limit.rule().national())) {
       tags.add(new Tag("National rule", "grey"));
     }
     StepType type = StepType.of(step);
@@ -140,6 +140,15 @@ record CardFactory(
             .orElse(""));
   }
 
+  /** Builds the card of a step that is drawn without branches, and so lists its outcomes. */
+  Card withOutcomes(Step step) {
+    Card card = step(step, false, false);
+    List<String> outcomes = StepGraph.outcomes(step).stream().map(Option::label).toList();
+    return outcomes.isEmpty()
+        ? card
+        : card.with(new Fact("Outcomes", String.join("; ", outcomes), ""));
+  }
+
   private static String markChange(boolean added, boolean differs, List<Tag> tags) {
     if (added) {
       tags.add(new Tag("New", "green"));
@@ -156,8 +165,8 @@ record CardFactory(
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("Not a task", summary.notATask());
     facts.put("Who", summary.owner());
-    facts.put("Deadline", summary.deadline());
-    facts.put("Quorum", summary.quorum());
+    facts.put("Deadline", summary.statedDeadline().orElse(""));
+    facts.put("Quorum", summary.quorum().equals(StepSummary.NOT_SET) ? "" : summary.quorum());
     facts.put("Form", summary.form());
     facts.put("Notifies", summary.notifies());
     facts.put("Starts after", statesOrder ? summary.after() : "");

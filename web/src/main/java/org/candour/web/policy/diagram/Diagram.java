@@ -1,6 +1,7 @@
 package org.candour.web.policy.diagram;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.web.common.Link;
 
 /**
@@ -50,7 +51,12 @@ public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed
       List<Tag> tags,
       List<Fact> facts,
       List<String> notes,
-      String warning) {}
+      String warning) {
+    Card with(Fact last) {
+      List<Fact> all = Stream.concat(facts.stream(), Stream.of(last)).toList();
+      return new Card(id, type, name, href, style, tags, all, notes, warning);
+    }
+  }
 
   /** A status tag. */
   public record Tag(String text, String colour) {}
