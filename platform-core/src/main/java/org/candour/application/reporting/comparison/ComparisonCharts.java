@@ -156,7 +156,7 @@ record ComparisonCharts(Comparison comparison) {
   }
 
   Chart decisions() {
-    return new DecisionTimesChart(topic("Time to decide"), all()).chart();
+    return new DecisionTimesChart(topic("Time limits met and missed"), all()).chart();
   }
 
   String timelinessCaveats() {
@@ -211,22 +211,11 @@ record ComparisonCharts(Comparison comparison) {
                             .toList(),
                         false))
             .toList();
-    boolean several = all().stream().filter(each -> daysToPublish(each) > 0).count() > 1;
     return chart(
         name,
-        highest(each -> (double) daysToPublish(each))
-            .map(
-                each ->
-                    each.shortName()
-                        + " typically publishes "
-                        + Plural.count(daysToPublish(each), "day")
-                        + " after the referral"
-                        + (several ? ", the longest shown" : ""))
-            .orElse(
-                blind
-                    ? hidden
-                    : most(Measure.REVIEWS_UNDER_WAY, "full review", " under way")
-                        + comparison.atEnd()),
+        blind
+            ? hidden
+            : most(Measure.REVIEWS_UNDER_WAY, "full review", " under way") + comparison.atEnd(),
         Optional.of(new BarGrid(List.of("Under way", "Concluded", "Published"), lines)),
         Stream.concat(
                 measures.stream().map(Column::of),
@@ -240,7 +229,20 @@ record ComparisonCharts(Comparison comparison) {
                     Column.daysTo("conclude", Measure.REVIEWS_CONCLUDED),
                     Column.daysTo("publish", Measure.REVIEWS_PUBLISHED)))
             .toList(),
-        withdrawals());
+        (timeToPublish() + " " + withdrawals()).strip());
+  }
+
+  private String timeToPublish() {
+    boolean several = all().stream().filter(each -> daysToPublish(each) > 0).count() > 1;
+    return highest(each -> (double) daysToPublish(each))
+        .map(
+            each ->
+                each.shortName()
+                    + " typically publishes "
+                    + Plural.count(daysToPublish(each), "day")
+                    + " after the referral"
+                    + (several ? ", the longest of these partnerships." : "."))
+        .orElse("");
   }
 
   private String withdrawals() {

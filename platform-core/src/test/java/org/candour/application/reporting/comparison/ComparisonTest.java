@@ -135,6 +135,16 @@ class ComparisonTest {
   }
 
   @Test
+  void head_the_counts_of_full_reviews_with_a_count() {
+    List<ReviewSummary> published = reviews(2, 2025, "statutory-review", 10);
+    Chart chart =
+        charts(STANDARD, figures(published, STANDARD, ReviewSummaries.Access.OPEN)).get(2);
+
+    assertThat(chart.headline()).contains("under way").doesNotContain("days");
+    assertThat(chart.note()).contains("typically publishes 120 days");
+  }
+
+  @Test
   void draw_every_referral_that_was_on_time_or_late() {
     Chart chart = charts(STANDARD, figures(ROWS, STANDARD, ReviewSummaries.Access.OPEN)).get(1);
 
