@@ -5,6 +5,7 @@ import static org.candour.web.TestPageRenderer.rendered;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +16,11 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.CasePageFixture;
@@ -78,6 +81,24 @@ class MeetingPageFactoryTest {
     assertThat(before.select("form#agenda-order[action$=/order]")).hasSize(1);
     assertThat(MeetingPages.html(scenes, view, start, FormData.empty()))
         .doesNotContain("agenda-order");
+  }
+
+  @Test
+  void put_the_agenda_of_a_booked_meeting_before_its_members() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    Invitee member =
+        new Invitee(new PersonId("member"), List.of("Police"), Optional.empty(), List.of());
+    MeetingView view =
+        RecordCopy.with(
+            scenes.meeting(scenes.advance().decidedByBodies().get(0)), "expected", List.of(member));
+    Instant weekBefore = view.status().startsAt().start().minus(Duration.ofDays(7));
+
+    Document page = Jsoup.parse(MeetingPages.html(scenes, view, weekBefore, FormData.empty()));
+
+    assertThat(page.select("main h2").eachText()).containsSubsequence("Agenda", "Attendance");
+    Element members = page.expectFirst("ul[aria-label=Who is invited]");
+    assertThat(members.text()).contains("Police", "No reply yet");
+    assertThat(members.closest("details")).isNull();
   }
 
   @Test
