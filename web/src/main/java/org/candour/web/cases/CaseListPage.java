@@ -10,7 +10,6 @@ import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
-import org.candour.web.common.Badge;
 import org.candour.web.common.FormPager;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
@@ -48,6 +47,7 @@ public record CaseListPage(
    * @param found the entry in which the search text matched; empty if the match was not on entry
    *     text
    * @param foundAt the URL of that entry
+   * @param day the due date, once it has passed; otherwise empty
    */
   public record Row(
       String title,
@@ -57,7 +57,7 @@ public record CaseListPage(
       String foundAt,
       List<Review> reviews,
       String received,
-      Badge badge,
+      DueLabel due,
       String day) {}
 
   /** One review of a case. The outcome is empty if there is none to show. */
@@ -131,15 +131,6 @@ public record CaseListPage(
             .collect(Collectors.joining("&"));
   }
 
-  /**
-   * Shows just "Overdue" for a late case: the list does not have the deadline's unit, and shows the
-   * last day alongside.
-   */
-  private static Badge badge(Instant due, boolean overdue, Instant now) {
-    Badge badge = Badge.listed(due, overdue, now);
-    return badge.look() == Badge.Look.OVER ? new Badge(badge.look(), "Overdue") : badge;
-  }
-
   /** Falls back to the case's status for a reader who may see no review's progress. */
   private static List<Review> reviews(ListRows.CaseRow row) {
     if (row.reviews().isEmpty() || row.wasClosedEarly()) {
@@ -165,6 +156,10 @@ public record CaseListPage(
     boolean named = showsNames && !row.subject().isEmpty();
     String initials = row.subject().isEmpty() ? "" : " (" + row.subject() + ")";
     Optional<Instant> due = row.listedDue();
+    // A date that has passed without being overdue was only a target.
+    DueLabel label =
+        due.map(before -> DueLabel.of(before, row.overdueFrom().isEmpty(), Optional.empty(), now))
+            .orElse(DueLabel.NOTHING_DUE);
     return new Row(
         named ? row.subject() : row.title() + initials,
         named ? row.reference() : "",
@@ -173,8 +168,9 @@ public record CaseListPage(
         row.found().map(found -> href(found, base, row.reference())).orElse(""),
         reviews(row),
         LondonTime.format(row.received().day()),
-        due.map(d -> badge(d, row.overdueFrom().isPresent(), now))
-            .orElse(new Badge(Badge.Look.REST, "Nothing due")),
-        due.map(d -> LondonTime.format(LondonTime.lastDay(d))).orElse(""));
+        label,
+        due.filter(before -> !now.isBefore(before))
+            .map(d -> LondonTime.format(LondonTime.lastDay(d)))
+            .orElse(""));
   }
 }
