@@ -16,6 +16,7 @@ import com.microsoft.playwright.options.WaitForSelectorState;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.candour.deploy.launch.TestClock;
@@ -356,5 +357,23 @@ public record BrowserUser(Page page, String partnership) {
         .containsText(
             text,
             new LocatorAssertions.ContainsTextOptions().setUseInnerText(true).setTimeout(60_000));
+  }
+
+  /** On a case's history, asserts that the page of one entry has the text, and then goes back. */
+  public void assertAnEntryShows(String text) {
+    assertShows("Newest first");
+    String history = page.url();
+    List<String> entries =
+        page.locator(".cd-entries a:first-child").all().stream()
+            .map(link -> link.getAttribute("href"))
+            .toList();
+    for (String entry : entries) {
+      page.navigate(entry);
+      if (page.locator("main").innerText().contains(text)) {
+        page.navigate(history);
+        return;
+      }
+    }
+    throw new AssertionError("No entry shows: " + text);
   }
 }

@@ -142,6 +142,6 @@ class FilesIT extends BrowserTest {
     v.assertShows("Your files have been attached");
     v.assertShows("Earlier versions");
     page.navigate(aCase + "/history");
-    v.assertShows("New version of a file");
+    v.assertAnEntryShows("New version of a file");
   }
 }

@@ -90,7 +90,7 @@ class RetentionIT extends BrowserTest {
     v.assertShows("The personal data in this case was erased on");
     assertFalse(page.content().contains("Reopen this case"));
     page.navigate(aCase + "/history");
-    v.assertShows("Erased at the end of the retention period");
+    v.assertAnEntryShows("Erased at the end of the retention period");
     screenshot(page, "retention-history");
     assertFalse(page.content().contains("Hornbeam"));
 

@@ -217,6 +217,7 @@ class AttacksIT extends AbstractHttpTestCase {
         List.of(
             decided.aCase(),
             decided.aCase() + "/history",
+            decided.aCase() + "/history/3",
             decided.aCase() + "/steps",
             decided.aCase() + "/facts",
             decided.aCase() + "/reviews/open",
@@ -230,7 +231,7 @@ class AttacksIT extends AbstractHttpTestCase {
       shown += harmless(dudley.get(page), page) ? 1 : 0;
     }
     assertTrue(shown >= 2, "it is shown on " + shown + " pages only");
-    assertTrue(dudley.get(decided.aCase() + "/history").body().contains(SHOWN));
+    assertTrue(dudley.get(decided.aCase() + "/history/3").body().contains(SHOWN));
   }
 
   /** Fills in every fact that accepts text. */

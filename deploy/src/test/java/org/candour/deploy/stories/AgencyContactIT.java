@@ -34,7 +34,7 @@ class AgencyContactIT extends AbstractUserStory {
     StoryUser karen = signsIn("Karen Shaw");
     theColleagueSendsIt(karen, aCase);
     grace.page().navigate(aCase + "/history");
-    grace.assertShows("I have asked both officers.");
+    grace.assertAnEntryShows("I have asked both officers.");
     grace.page().locator("a:has-text('Read the chronology')").first().click();
     grace.assertShows("The last call was about the dog.");
   }

@@ -66,7 +66,7 @@ class ChairIT extends AbstractUserStory {
     david.presses("Record");
     david.readsNothingOf("There is a problem");
     david.followsTo("/history");
-    david.reads("Individual agreement by one member");
+    david.readsInAnEntry("Individual agreement by one member");
   }
 
   /** Another chair would settle it if the death were related to domestic abuse. */
@@ -143,7 +143,7 @@ class ChairIT extends AbstractUserStory {
       BrowserUser grace, String aCase, String meeting) {
     grace.page().navigate(aCase + "/history");
     grace.assertShows("Disagreement settled: No further action");
-    grace.assertShows("MK Together Safeguarding Partnership, with");
+    grace.assertAnEntryShows("MK Together Safeguarding Partnership, with");
     grace.page().navigate(meeting);
     grace.page().locator("summary:has-text('Correct a mistake')").click();
     grace.page().locator("a:has-text('Withdraw the arrival of Colin West')").first().click();

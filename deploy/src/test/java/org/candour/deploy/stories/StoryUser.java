@@ -149,6 +149,10 @@ final class StoryUser {
     }
   }
 
+  void readsInAnEntry(String text) {
+    visitor.assertAnEntryShows(text);
+  }
+
   /** Asserts that the page does not contain the text. */
   void readsNothingOf(String text) {
     String shown = page.locator("main").innerText();

@@ -28,15 +28,22 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
 
   /** A flag that the entry received when it was validated. */
   public record Note(String label, String colour, String message) {
+    private static final String NEUTRAL = "grey";
+
     static Note of(EntryFlag flag) {
       String colour =
           switch (flag.kind()) {
             case LATE, GAP -> "yellow";
             case BREACH -> "red";
             case OVERRIDDEN -> "purple";
-            case NOTE, OUTSIDE, UNDATED -> "grey";
+            case NOTE, OUTSIDE, UNDATED -> NEUTRAL;
           };
       return new Note(FormattedEntry.flagLabel(flag.kind()), colour, flag.says());
+    }
+
+    /** Whether a list of entries gives its message, as well as its label. */
+    public boolean warns() {
+      return !colour.equals(NEUTRAL);
     }
   }
 

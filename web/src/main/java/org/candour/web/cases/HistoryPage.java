@@ -1,5 +1,8 @@
 package org.candour.web.cases;
 
+import java.util.stream.Collectors;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.cases.CaseView;
@@ -22,6 +25,15 @@ public record HistoryPage(
         sections(view, "/history"),
         pages.events(),
         pages.withheldReasons());
+  }
+
+  /** Returns the titles that do not tell their entries apart, such as "Return received". */
+  public Set<String> repeatedTitles() {
+    Set<String> seen = new HashSet<>();
+    return events.stream()
+        .map(event -> event.formatted().title())
+        .filter(title -> !seen.add(title))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the parts of the History tab that the reader can use, marking the one at this path. */

@@ -67,7 +67,9 @@ class CasePageHintsTest {
         "director",
         new DecisionEvent.DisagreementEscalated(
             "review-1", "decide", 2, Map.of(), Optional.empty()));
-    assertTrue(history("director").contains("Escalated to Chief Executive."));
+    assertTrue(
+        HistoryPageFixture.newestEntry(paths.view("director"))
+            .contains("Escalated to Chief Executive."));
   }
 
   @Test
@@ -78,8 +80,8 @@ class CasePageHintsTest {
     assertTrue(overview("director").contains("Some information is hidden from you"));
     assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
     assertTrue(history("director").contains("What you cannot see yet"));
-    assertFalse(history("director").contains(">Entry 3<"));
-    assertTrue(history("chief").contains(">Entry 3<"));
+    assertFalse(history("director").contains("/history/3\""));
+    assertTrue(history("chief").contains("/history/3\""));
   }
 
   @Test

@@ -4,10 +4,18 @@ import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Page;
 
 /** Test fixture: renders the History tab of a reader who has no private notes. */
 public final class HistoryPageFixture {
   private HistoryPageFixture() {}
+
+  /** Renders the page of the newest entry. */
+  public static String newestEntry(CaseView view) {
+    long newest = view.history().get(view.history().size() - 1).sequence();
+    return TestPageRenderer.page(
+        "cases/entry.vm", Page.plain("Entry"), EntryController.EntryPage.of(view, newest).orElseThrow());
+  }
 
   public static String html(CaseView view) {
     NotesPanel notes = NotesPanel.of(view, List.of(), false, LocalDate.of(2026, 3, 16));
