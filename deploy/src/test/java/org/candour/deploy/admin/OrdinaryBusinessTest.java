@@ -454,6 +454,30 @@ class OrdinaryBusinessTest {
   }
 
   @Test
+  void confirmed_minutes_keep_a_name_that_changes_and_the_next_draft_does_not() {
+    hold(VOTERS);
+    PersonId chair = new PersonId("chair");
+    node.onPeople(CLERK, new PersonCommand.NamePerson(chair, "Dee Marsh"));
+    MinutesView draft = minute("clerk", new MinutesCommand.SendMinutes(Optional.empty()));
+    minute(
+        "chair", new MinutesCommand.AnswerMinutes(draft.sent().orElseThrow().sequence(), true, ""));
+    node.clock.set(node.clock.instant().plusSeconds(60));
+    node.onPeople(CLERK, new PersonCommand.NamePerson(chair, "Dee Okafor"));
+    String confirmed = minutes();
+    String next =
+        casework
+            .minutes()
+            .view(CLERK, CSP, meeting, Optional.of(2))
+            .orElseThrow()
+            .parts()
+            .toString();
+    node.onPeople(CLERK, new PersonCommand.NamePerson(chair, "chair"));
+
+    assertThat(confirmed).contains("Dee Marsh").doesNotContain("Okafor");
+    assertThat(next).contains("Dee Okafor").doesNotContain("Marsh");
+  }
+
+  @Test
   void a_listed_step_puts_its_case_on_the_next_agenda() {
     String reference = refer();
     onCase(reference, doStep("referral-form"));

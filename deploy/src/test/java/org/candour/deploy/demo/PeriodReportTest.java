@@ -302,6 +302,9 @@ class PeriodReportTest {
     publish(reference, chair);
     assertThat(view(KENT, key).state()).isEqualTo(PeriodReportView.State.PUBLISHED);
     GeneratedPaper approved = reports.paper(KENT, key).orElseThrow();
+    assertThat(approved.toString()).contains("Imran Qureshi");
+    fixture.onPeople(
+        KENT, new PersonCommand.NamePerson(new PersonId("imran-qureshi"), "Imran Shah"));
     fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 7, 1));
     assertThat(reports.paper(KENT, key)).contains(approved);
     assertThat(page(view(KENT, key))).contains("“Received” was 7 and is now 8");

@@ -904,6 +904,14 @@ class ScrutinyAuditTest {
             requireSuccess(attempt(scrutineer, audit, new SubmitScrutinyReport(revision)))
                 .submitted())
         .contains(TODAY);
+    requireSuccess(
+        casework
+            .people()
+            .execute(
+                unit,
+                new PersonCommand.NamePerson(scrutineer.person(), "Nadia Reed"),
+                CommandOptions.now()));
+    assertThat(audits.view(unit, audit).orElseThrow().author()).contains("Nadia Holt");
 
     SaveDiaryEntry entry =
         new SaveDiaryEntry(

@@ -195,13 +195,20 @@ record ScrutinyAudit(
             : List.of());
   }
 
+  /** A report that was submitted keeps the names of that day. */
+  private Map<String, String> names() {
+    return submission()
+        .map(entry -> request.data().namesAt(entry.metadata().recorded()))
+        .orElseGet(request.data()::names);
+  }
+
   private ScrutinyAuditView view(List<ScrutinyAuditView.Recommendation> previous) {
     return new ScrutinyAuditView(
         request.caller(),
         reference(),
         review.type(),
         review.opened().day(),
-        author().map(author -> PersonNames.nameOf(request.data().names(), author, "A former user")),
+        author().map(author -> PersonNames.nameOf(names(), author, "A former user")),
         isAbandoned(),
         canSample(),
         ownSample().map(this::work),

@@ -209,7 +209,14 @@ final class PeriodReportViewBuilder {
         .map(owner -> Sentence.capitalise(owner.displayText().replaceFirst("^the ", "")));
   }
 
+  /** A report that was sent keeps the names of that day. */
   private String name(PersonId person) {
-    return PersonNames.nameOf(request.data().names(), person);
+    return PersonNames.nameOf(
+        report
+            .status()
+            .flatMap(PeriodReportStatus::frozen)
+            .map(entry -> request.data().namesAt(entry.metadata().recorded()))
+            .orElseGet(request.data()::names),
+        person);
   }
 }
