@@ -3041,7 +3041,8 @@ components:
       description: |
         Details of a person, with values as in `AnswerMap`. `{"notKnown": true}` clears one. A relative needs a name
         or a relationship. The subject has only `address`, `sex`, `ethnicity`, `disability` and `note`, without any
-        that the framework asks for as a fact.
+        that the framework asks for as a fact. An unborn subject also has `status: unborn` and `born`, until their date
+        of birth is recorded as a fact.
 
         - `name`, `also-known-as`, `address`, `disability`, `note`: a line of text.
         - `relationship`, `second-relationship`: mother, father, parent, sister, brother, sibling,

@@ -5,16 +5,20 @@ import static org.candour.application.cases.family.Families.details;
 import static org.candour.engine.PeopleFixtures.CLERK;
 import static org.candour.engine.PeopleFixtures.MANAGER;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.VisibleCase;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,9 @@ class FamilyRulesTest {
               added(
                   1,
                   "name=Ann Reed;relationship=mother;born=1990;address=1 High Street;ethnicity=roma;disability=Deaf;note=In a refuge;do-not-contact=yes"));
+
+  private static final CaseScenario WITH_DATES =
+      CaseScenario.referredUnder(Northshire.withHarmAndDates(Northshire.FIRST));
 
   private static JournalEvent added(int number, String details) {
     return new FamilyEvent.RelativeAdded(Family.relativeId(number), details(details));
@@ -66,6 +73,76 @@ class FamilyRulesTest {
                 added(3, "relationship=sibling;status=unborn;born=2026-06"));
 
     assertThat(seenBy(MANAGER, scenario).family().relatives()).hasSize(3);
+  }
+
+  private static FamilyMember firstSubject(PersonId reader, CaseScenario scenario) {
+    Assessment assessment = scenario.assessment();
+    Framework framework =
+        scenario.caseFile().frameworkOf(assessment.reviews().get(0)).orElseThrow();
+    return seenBy(reader, scenario).family().withFacts(assessment.facts(), framework).subject();
+  }
+
+  private static JournalEvent bornOn(String day) {
+    return new ReviewEvent.FactsRecorded(details("born=" + day));
+  }
+
+  @Test
+  void the_first_subject_is_unborn_until_a_date_of_birth_is_recorded() {
+    CaseScenario due =
+        WITH_DATES.by(MANAGER).does(changed("subject", "status=unborn;born=2026-06-20")).asked();
+    CaseScenario born = due.by(MANAGER).does(bornOn("2026-03-01"));
+    LocalDate today = LocalDate.of(2026, 3, 2);
+
+    for (PersonId reader : List.of(MANAGER, CLERK)) {
+      assertThat(firstSubject(reader, due).isUnborn()).isTrue();
+      assertThat(firstSubject(reader, due).born().map(Value::displayText)).contains("20 June 2026");
+      assertThat(firstSubject(reader, due).ageOn(today)).isEmpty();
+      assertThat(firstSubject(reader, born).ageOn(today)).contains("1 day");
+    }
+    assertThat(born.by(MANAGER).isRefused(changed("subject", "status=unborn")))
+        .extracting(Reason::field)
+        .containsExactly(Optional.of("status"));
+    CaseScenario died =
+        born.by(MANAGER)
+            .does(
+                changed("subject", "status=died;died-on=2026-03-02"),
+                CaseScenario.fact("died", CaseScenario.yes()));
+    assertThat(firstSubject(MANAGER, died).hasDied()).as("before the due date").isTrue();
+  }
+
+  @Test
+  void a_referral_gives_a_due_date_or_a_date_of_birth_but_not_both() {
+    CaseScenario.By referrer =
+        CaseScenario.blank(Northshire.withHarmAndDates(Northshire.FIRST), "Mon 2 Mar 2026 9:00")
+            .by(PeopleFixtures.OFFICER);
+    JournalEvent opened = new ReviewEvent.CaseOpened("NS-1");
+    JournalEvent child = CaseScenario.fact("child", CaseScenario.yes());
+    JournalEvent review = CaseScenario.opened("rapid", "police");
+    JournalEvent due = changed("subject", "status=unborn;born=2026-06-20");
+
+    assertThat(firstSubject(MANAGER, referrer.does(opened, child, review, due)).isUnborn())
+        .isTrue();
+    assertThat(referrer.isRefused(opened, child, bornOn("2026-01-05"), review, due))
+        .extracting(Reason::field)
+        .containsExactly(Optional.of("status"));
+  }
+
+  @Test
+  void a_due_date_needs_a_baby_who_is_unborn() {
+    CaseScenario.By manager = WITH_DATES.by(MANAGER);
+
+    assertThat(manager.isRefused(bornOn("2026-06-20")))
+        .singleElement()
+        .satisfies(reason -> assertThat(reason.remedy().orElseThrow()).contains("“Unborn”"));
+    assertThat(manager.isRefused(changed("subject", "born=2026-06-20")))
+        .extracting(Reason::field)
+        .containsExactly(Optional.of("born"));
+    assertThat(
+            CaseScenario.referredAfterADeath()
+                .by(MANAGER)
+                .isRefused(changed("subject", "status=unborn")))
+        .extracting(Reason::field)
+        .containsExactly(Optional.of("status"));
   }
 
   @Test

@@ -13,8 +13,10 @@ import java.time.LocalDate;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.validation.Strictness;
@@ -41,6 +43,23 @@ class CaseCommandParserTest {
         new ProgressCommand.PlanStepDate(
             "r1", "p", new AtInstant(Instant.parse("2026-04-14T09:00:00Z"))),
         CaseCommandParser.read(time, any));
+  }
+
+  @Test
+  void takes_an_unborn_subject_and_a_pasted_address_in_a_referral() throws IOException {
+    JsonRequest json =
+        form(
+            "{'type': 'rapid', 'agency': 'police', 'referrer': {'email': 'o’neill@council.example;'}, 'subject': {'status': 'unborn', 'born': '2027-03-20'}}");
+
+    ReferralCommand.Refer referral = CaseCommandParser.referral(json, any);
+
+    json.validate();
+    assertEquals("unborn", referral.family().orElseThrow().subject().get("status").displayText());
+    assertEquals(
+        "20 March 2027", referral.family().orElseThrow().subject().get("born").displayText());
+    assertEquals(
+        "o'neill@council.example",
+        Referrer.detail(referral.answers(), Referrer.EMAIL).orElseThrow());
   }
 
   @Test

@@ -98,7 +98,8 @@ record ScrapedForm(
     String name = inputAttributes.getOrDefault("name", "");
     String type = tag.equals("button") ? "button" : inputAttributes.getOrDefault("type", "text");
     String value = plain(inputAttributes.getOrDefault("value", ""));
-    boolean aside = type.equals("checkbox") && name.matches(".*-(unknown|none)");
+    boolean aside =
+        type.equals("checkbox") && (name.matches(".*-(unknown|none)") || value.equals("unborn"));
     if (name.isEmpty() || (aside && !inputAttributes.containsKey("checked"))) {
       return;
     }

@@ -222,7 +222,10 @@ public record Field(
                                 + "” must not be in the future. You entered "
                                 + value.displayText()
                                 + ".")
-                        .withRemedy("Check the date, or leave it blank if you do not know it."));
+                        .withRemedy(
+                            meaning() == Meaning.SUBJECT_BIRTH
+                                ? "If it is a due date, select “Unborn” on the referral or in their family details."
+                                : "Check the date, or leave it blank if you do not know it."));
   }
 
   /** Validates a value as an answer to this question. Empty if it is valid. */

@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -68,15 +69,20 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
           field ->
               result.addViolation(
                   field.validate(event.answers().getOrDefault(field.id(), new Value.NotKnown()))));
-      validateDates(family.after(event).member(event.member()).orElseThrow());
+      // Any date of birth in their details is only the date on which they were due.
+      validateDates(
+          family.after(event).subject().with(Map.of(FamilyFields.BORN, new Value.NotKnown())));
     } else if (hasValidAnswers(event)) {
       Family changed = family.after(event);
       FamilyMember member = changed.member(event.member()).orElseThrow();
       if (!member.isSubject()) {
         validateRelationships(member, changed);
         validateDates(member);
-      } else if (event.answers().containsKey(FamilyFields.DIED_ON) && member.diedOn().isPresent()) {
-        validateDeathOfFirst(changed);
+      } else {
+        validateFirstBeforeBirth(new FamilyMember(member.id(), event.answers()), member);
+        if (event.answers().containsKey(FamilyFields.DIED_ON) && member.diedOn().isPresent()) {
+          validateDeathOfFirst(changed);
+        }
       }
     }
   }
@@ -85,6 +91,24 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
     return event.member().equals(Facts.FIRST_SUBJECT)
         && event.answers().keySet().equals(Deaths.WITHDRAWAL.keySet())
         && DeathEntries.agreesWithFacts(event, context);
+  }
+
+  private void validateFirstBeforeBirth(FamilyMember given, FamilyMember changed) {
+    Facts facts = context.assessment().facts();
+    if (!given.isUnborn() && given.born().isEmpty()) {
+      return;
+    }
+    if (Family.saysBorn(facts)) {
+      refuse(
+          FamilyFields.STATUS,
+          "A baby with a date of birth cannot be unborn. If it is a due date, remove it from the case details first.");
+    } else if (Family.saysDied(facts) || family.subject().hasDied()) {
+      refuse(FamilyFields.STATUS, "A baby who has died cannot be recorded as unborn.");
+    } else if (!changed.isUnborn()) {
+      refuse(
+          FamilyFields.BORN,
+          "Select “Unborn”, or remove the due date. A date of birth belongs in the case details.");
+    }
   }
 
   private void validateDeathOfFirst(Family changed) {

@@ -166,7 +166,8 @@ public record Contacts(List<Contact> people, List<Contact> children, List<Promis
     }
     return family
         .member(id)
-        .filter(member -> !member.hasDied() && !member.isUnborn())
+        // The first subject's birth is a fact of the case, which this family does not have.
+        .filter(member -> !member.hasDied() && (member.isSubject() || !member.isUnborn()))
         .map(
             member ->
                 new Contact(

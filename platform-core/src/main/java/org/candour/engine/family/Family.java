@@ -167,7 +167,13 @@ public record Family(
         && subject.name().isEmpty()) {
       known.put(FamilyFields.NAME, new Value.Erased());
     }
-    facts.dateOf(Meaning.SUBJECT_BIRTH).ifPresent(born -> known.put(FamilyFields.BORN, born));
+    if (subject.isUnborn() && (saysBorn(facts) || saysDied(facts))) {
+      known.put(FamilyFields.STATUS, new Value.NotKnown());
+    }
+    if (!subject.with(known).isUnborn()) {
+      known.put(
+          FamilyFields.BORN, facts.dateOf(Meaning.SUBJECT_BIRTH).orElseGet(Value.NotKnown::new));
+    }
     facts.dateOf(Meaning.SUBJECT_DEATH).ifPresent(day -> known.put(FamilyFields.DIED_ON, day));
     if (Deaths.saysAlive(facts) && subject.hasDied()) {
       known.putAll(Deaths.WITHDRAWAL);
@@ -219,6 +225,13 @@ public record Family(
             new Value.Choice(FamilyFields.DIED),
             FamilyFields.DIED_ON,
             relative.diedOn().orElse(dateOfDeath(own))));
+  }
+
+  /** Whether one subject's facts give a date of birth, or did until it was erased. */
+  public static boolean saysBorn(Facts facts) {
+    return facts
+        .valuesOf(Meaning.SUBJECT_BIRTH)
+        .anyMatch(date -> !(date instanceof Value.NotKnown));
   }
 
   /** Whether one subject's facts say that they have died. */
@@ -328,7 +341,12 @@ public record Family(
   /** Returns only what an agency needs in order to search its records. */
   public Family identifyingDetails() {
     return new Family(
-        only(subject, Set.of(FamilyFields.ADDRESS, FamilyFields.SEX)),
+        only(
+            subject,
+            subject.isUnborn()
+                ? Set.of(
+                    FamilyFields.ADDRESS, FamilyFields.SEX, FamilyFields.STATUS, FamilyFields.BORN)
+                : Set.of(FamilyFields.ADDRESS, FamilyFields.SEX)),
         relatives.stream().map(relative -> only(relative, FamilyFields.IDENTIFYING)).toList());
   }
 

@@ -44,7 +44,25 @@ public final class FamilyFields {
   /** The {@link #STATUS} of a person who has died. */
   public static final String DIED = "died";
 
-  static final String UNBORN = "unborn";
+  /** The {@link #STATUS} of a baby whose {@link #BORN} is a due date. */
+  public static final String UNBORN = "unborn";
+
+  /** Asks only whether a person is unborn. */
+  public static final Field UNBORN_FIELD =
+      choice(STATUS, "Status", List.of(new Option(UNBORN, "Unborn")));
+
+  /**
+   * What is recorded about a first subject who is not yet born. A due date is not a fact of the
+   * case, so that nothing reads it as a date of birth.
+   */
+  public static final List<Field> BEFORE_BIRTH =
+      List.of(
+          UNBORN_FIELD,
+          field(
+              BORN,
+              "Due date",
+              "Once the baby is born, add the date of birth to the case details",
+              FieldKind.DAY));
 
   /** What an agency needs in order to find a person in its own records. */
   static final Set<String> IDENTIFYING =
@@ -118,8 +136,9 @@ public final class FamilyFields {
   private static final Field NO_CONTACT =
       field(DO_NOT_CONTACT, "Do not contact", "", FieldKind.YES_NO);
   private static final List<Field> OF_SUBJECT =
-      Stream.concat(
-              COMMON.stream(), Stream.of(ALIASES, DATE_OF_DEATH, NO_CONTACT, HIDE_ADDRESS_FIELD))
+      Stream.of(
+              BEFORE_BIRTH, COMMON, List.of(ALIASES, DATE_OF_DEATH, NO_CONTACT, HIDE_ADDRESS_FIELD))
+          .flatMap(List::stream)
           .toList();
 
   private FamilyFields() {}

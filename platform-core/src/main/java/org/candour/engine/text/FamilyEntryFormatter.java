@@ -7,7 +7,9 @@ import org.candour.domain.form.Field;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
 
 /** Describes changes to the family. Titles appear in lists, so they never include a name. */
 final class FamilyEntryFormatter {
@@ -56,7 +58,9 @@ final class FamilyEntryFormatter {
   }
 
   static List<Field> fields(FamilyEvent event, List<JournalEntry> history) {
+    boolean aboutDeath = Deaths.isRecordedBy(event) || Deaths.isWithdrawnBy(event);
     return Family.includingRemoved(history).fieldsOf(event.member()).stream()
+        .filter(field -> !(aboutDeath && field.equals(FamilyFields.UNBORN_FIELD)))
         .filter(field -> event.answers().containsKey(field.id()))
         .toList();
   }

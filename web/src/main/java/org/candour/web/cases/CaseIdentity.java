@@ -11,6 +11,7 @@ import org.candour.application.cases.matters.MatterView;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.progress.ReviewName;
@@ -56,8 +57,14 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     List<Detail> details = new ArrayList<>();
     add(details, "Also known as", subject.names().stream().skip(1), ", ");
     add(details, "Date of birth", subject.born().map(born -> born + age(view)).stream(), "");
+    SubjectView only = SubjectView.all(view).get(0);
+    if (only.member().isUnborn()) {
+      details.add(
+          new Detail(
+              "Unborn", only.birth().map(Sentence::capitalise).orElse("Due date not known")));
+    }
     addReview(details, view);
-    addHarm(details, SubjectView.all(view).get(0), view);
+    addHarm(details, only, view);
     return new CaseIdentity(
         subject.names().stream().findFirst().orElse(view.title()), details, false);
   }

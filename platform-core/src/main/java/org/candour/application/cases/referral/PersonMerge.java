@@ -146,7 +146,7 @@ public record PersonMerge(
     List<Difference> all = new ArrayList<>();
     for (Field detail :
         isNamedInFacts() ? FamilyFields.ofSubject(framework) : FamilyFields.ofRelative(List.of())) {
-      if (DETAILS.contains(detail.id())) {
+      if (DETAILS.contains(detail.id()) && !FamilyFields.BEFORE_BIRTH.contains(detail)) {
         all.add(
             new Difference(
                 detail,

@@ -260,7 +260,7 @@ record ReportDrafter(
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Name", subject.name().orElse(NOT_RECORDED)));
     subject.otherNames().ifPresent(names -> rows.add(List.of("Also known as", names)));
-    rows.add(List.of("Date of birth", subject.born().map(Value::displayText).orElse(NOT_RECORDED)));
+    rows.add(List.of("Date of birth", birth(subject)));
     subject
         .diedOn()
         .filter(died -> datesEachEvent)
@@ -275,6 +275,12 @@ record ReportDrafter(
     rows.add(List.of("Ethnicity", subject.ethnicity().orElse(NOT_RECORDED)));
     rows.add(List.of("Disability", subject.disability().orElse(NOT_RECORDED)));
     return rows;
+  }
+
+  /** Signed reports give a further subject's due date bare, and must not change. */
+  private static String birth(FamilyMember subject) {
+    String due = subject.isSubject() && subject.isUnborn() ? "Due " : "";
+    return subject.born().map(day -> due + day.displayText()).orElse(NOT_RECORDED);
   }
 
   private Passage.Table subjects() {
@@ -292,7 +298,7 @@ record ReportDrafter(
         subject.name()
             + member.otherNames().map(names -> " (also known as " + names + ")").orElse("")
             + tiesToOtherSubjects(member),
-        member.born().map(Value::displayText).orElse(NOT_RECORDED),
+        birth(member),
         subject.harm().orElse(NOT_RECORDED),
         member.sex().map(sex -> sex.label()).orElse(NOT_RECORDED),
         member.ethnicity().orElse(NOT_RECORDED),

@@ -55,7 +55,11 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   private List<Field> fields() {
     if (isSubject()) {
-      return HideAddressQuestion.without(FamilyFields.ofSubject(view.framework()));
+      boolean mayBeUnborn =
+          !Family.saysBorn(view.assessment().facts()) && !member.orElseThrow().hasDied();
+      return HideAddressQuestion.without(FamilyFields.ofSubject(view.framework())).stream()
+          .filter(field -> mayBeUnborn || !FamilyFields.BEFORE_BIRTH.contains(field))
+          .toList();
     }
     Family family = view.family();
     List<Option> people =

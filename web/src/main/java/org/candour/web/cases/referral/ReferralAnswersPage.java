@@ -212,10 +212,16 @@ public record ReferralAnswersPage(
 
   private static Line subject(ReferralOutline outline, ReferralStep step) {
     Map<String, String> answers = new HashMap<>();
+    boolean unborn =
+        outline.controls(step).stream()
+            .anyMatch(
+                control ->
+                    control.role().equals(FamilyFields.STATUS)
+                        && outline.data().is(control.name(), FamilyFields.UNBORN));
     for (ReferralControl control : outline.controls(step)) {
       control
           .value(outline.data())
-          .ifPresent(value -> answers.put(control.role(), phrase(control, value)));
+          .ifPresent(value -> answers.put(control.role(), phrase(control, value, unborn)));
     }
     List<String> notes =
         new ArrayList<>(
@@ -232,14 +238,15 @@ public record ReferralAnswersPage(
         notes);
   }
 
-  private static String phrase(ReferralControl control, Value value) {
+  private static String phrase(ReferralControl control, Value value, boolean unborn) {
     if (!(value instanceof Value.NotKnown)) {
-      return (control.role().equals(FamilyFields.BORN) ? "born " : "")
+      String verb = unborn ? "due " : "born ";
+      return (control.role().equals(FamilyFields.BORN) ? verb : "")
           + control.field().displayText(value);
     }
     return switch (control.role()) {
       case FamilyFields.NAME -> "Name not known";
-      case FamilyFields.BORN -> "date of birth not known";
+      case FamilyFields.BORN -> unborn ? "due date not known" : "date of birth not known";
       default -> "Harm not known";
     };
   }

@@ -26,6 +26,7 @@ import org.candour.web.cases.family.FamilyQuestions;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.ParsedField;
 
 /**
  * The family and household on a referral form. Each relative is described by their relationship to
@@ -80,6 +81,26 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
         SUBJECT, HideAddressQuestion.without(FamilyFields.ofSubject(framework)), submitted);
   }
 
+  boolean isSubjectUnborn() {
+    return submitted.is(SUBJECT + FamilyFields.STATUS, FamilyFields.UNBORN);
+  }
+
+  /** Returns the first subject's details, with the due date that was typed as a date of birth. */
+  private Map<String, Value> subjectDetails() {
+    Map<String, Value> details = FamilyQuestions.known(subject().values());
+    if (isSubjectUnborn()) {
+      framework.facts().values().stream()
+          .filter(fact -> fact.meaning() == Meaning.SUBJECT_BIRTH)
+          .flatMap(
+              fact ->
+                  ParsedField.of(FormAnswers.FACT + fact.id(), fact, submitted).value().stream())
+          .filter(due -> due.knownDay().isPresent())
+          .findFirst()
+          .ifPresent(due -> details.put(FamilyFields.BORN, due));
+    }
+    return details;
+  }
+
   FormAnswers slot(int number) {
     FormAnswers read = FormAnswers.read(prefix(number), RELATIVE_FIELDS, submitted);
     return new FormAnswers(FamilyQuestions.known(read.values()), read.errors());
@@ -96,7 +117,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   Optional<ReferralCommand.ReferredFamily> family() {
     return ReferralCommand.ReferredFamily.of(
-        withTick(FamilyQuestions.known(subject().values())),
+        withTick(subjectDetails()),
         relatives().stream().map(ReferralFamilyForm::withTick).toList());
   }
 

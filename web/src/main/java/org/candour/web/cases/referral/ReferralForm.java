@@ -362,8 +362,21 @@ record ReferralForm(
     return errors;
   }
 
+  boolean isAboutUnbornBaby() {
+    return family().filter(ReferralFamilyForm::isSubjectUnborn).isPresent();
+  }
+
+  /** A due date is typed in place of the date of birth, and is recorded with the family. */
   private FormAnswers facts() {
-    return FormAnswers.read(FormAnswers.FACT, fields(), formData);
+    FormAnswers typed = FormAnswers.read(FormAnswers.FACT, fields(), formData);
+    if (!isAboutUnbornBaby()) {
+      return typed;
+    }
+    Map<String, Value> values = new LinkedHashMap<>(typed.values());
+    fields().stream()
+        .filter(fact -> fact.meaning() == Meaning.SUBJECT_BIRTH)
+        .forEach(fact -> values.put(fact.id(), new Value.NotKnown()));
+    return new FormAnswers(values, typed.errors());
   }
 
   private List<PathwayQuestion> questions() {

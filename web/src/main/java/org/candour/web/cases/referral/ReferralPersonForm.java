@@ -15,6 +15,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
 import org.candour.web.common.form.FieldError;
@@ -64,10 +65,6 @@ record ReferralPersonForm(ReferralForm form, int number) {
               List.of(new Option("yes", "It is not safe to share their address or contact them")))
           .withHint(
               "For example, they are in a refuge. We will leave the address out of our requests to agencies. People who can read the whole case, such as panel members, will still see it");
-
-  private static final Field UNBORN =
-      QuestionControls.question(
-          FamilyFields.STATUS, "Status", List.of(new Option("unborn", "Unborn")));
 
   private FormData data() {
     return form.formData();
@@ -171,8 +168,14 @@ record ReferralPersonForm(ReferralForm form, int number) {
     };
   }
 
-  /** Returns the error for a date of death beside an answer that says they are alive. */
+  /** Returns the error for a death beside an answer that says they are alive, or unborn. */
   Optional<FieldError> contradiction() {
+    if (number == 0 && form.isAboutUnbornBaby() && Family.saysDied(form.allFacts())) {
+      return Optional.of(
+          FieldError.input(
+              prefix() + FamilyFields.STATUS,
+              "A baby who has died cannot be recorded as unborn. Clear “Unborn”, or change what happened to them"));
+    }
     return main().stream()
         .filter(
             control ->
@@ -211,7 +214,14 @@ record ReferralPersonForm(ReferralForm form, int number) {
         factPrefix() + fact.id(),
         role(fact),
         fact,
-        errors -> form.factQuestion(withScope(fact), errors));
+        errors -> form.factQuestion(withDueDate(withScope(fact)), errors));
+  }
+
+  private Field withDueDate(Field fact) {
+    return fact.meaning() == Meaning.SUBJECT_BIRTH && mayBeUnborn()
+        ? fact.withHint(
+            "For an unborn baby, enter the due date" + fact.hint().map(". "::concat).orElse(""))
+        : fact;
   }
 
   /** Says so if one answer covers several subjects. */
@@ -264,13 +274,17 @@ record ReferralPersonForm(ReferralForm form, int number) {
         new ArrayList<>(factControls().filter(control -> MAIN.contains(control.role())).toList());
     if (number > 0) {
       controls.add(fullName(prefix(), FamilyFields.NAME));
-      boolean adult = ReferralTopic.of(form.type()).equals(Set.of(ReferralTopic.ADULT));
       controls.addAll(
-          adult
+          isAboutAdult()
               ? List.of(
                   detail(
                       QuestionControls.question(FamilyFields.BORN, "Date of birth", FieldKind.DAY)))
-              : List.of(detail(FamilyFields.BORN), detail(UNBORN)));
+              : List.of(detail(FamilyFields.BORN), detail(FamilyFields.UNBORN_FIELD)));
+    }
+    if (number == 0
+        && mayBeUnborn()
+        && facts().stream().anyMatch(fact -> fact.meaning() == Meaning.SUBJECT_BIRTH)) {
+      controls.add(detail(FamilyFields.UNBORN_FIELD));
     }
     if (!harmFacts().isEmpty()) {
       controls.add(detail(WHAT_HAPPENED));
@@ -293,6 +307,14 @@ record ReferralPersonForm(ReferralForm form, int number) {
       controls.add(detail(FamilyFields.HOUSEHOLD));
     }
     return controls.stream().map(ReferralControl::unmarked).toList();
+  }
+
+  private boolean isAboutAdult() {
+    return ReferralTopic.of(form.type()).equals(Set.of(ReferralTopic.ADULT));
+  }
+
+  private boolean mayBeUnborn() {
+    return form.family().isPresent() && !isAboutAdult();
   }
 
   private ReferralControl whetherDied(PathwayQuestion asked) {
@@ -328,6 +350,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
     return Stream.of(
             factControls().filter(ReferralPersonForm::isDetail),
             FamilyFields.ofSubject(form.framework()).stream()
+                .filter(field -> !FamilyFields.BEFORE_BIRTH.contains(field))
                 .filter(
                     field ->
                         !Set.of(
@@ -360,7 +383,10 @@ record ReferralPersonForm(ReferralForm form, int number) {
     return Stream.of(
             Stream.of(fullName(prefix(), FamilyFields.NAME).unmarked()),
             relationship().stream(),
-            Stream.of(detail(FamilyFields.BORN), detail(UNBORN), detail(FamilyFields.HOUSEHOLD)),
+            Stream.of(
+                detail(FamilyFields.BORN),
+                detail(FamilyFields.UNBORN_FIELD),
+                detail(FamilyFields.HOUSEHOLD)),
             home())
         .flatMap(Function.identity())
         .toList();

@@ -105,6 +105,30 @@ class ReferralSectionsTest {
     return TestPageRenderer.html(FormFlow.of(form -> page).reject(outline.data(), errors));
   }
 
+  @Test
+  void takes_a_due_date_for_a_first_subject_who_is_unborn() {
+    String[] due = {"fact-born-day", "20", "fact-born-month", "3", "fact-born-year", "2099"};
+    ReferralOutline future = save(blank(fixture("rapid-review")), "people-0", due);
+    ReferralOutline unborn =
+        save(
+            future,
+            "people-0",
+            Stream.concat(Stream.of(due), Stream.of("subject-status", "unborn"))
+                .toArray(String[]::new));
+
+    assertThat(html(future, "people-0"))
+        .contains("name=\"subject-status\"", "If it is a due date, select “Unborn”");
+    assertThat(unborn.errors(CasePageFixture.NOW))
+        .extracting(FieldError::control)
+        .doesNotContain("fact-born");
+    assertThat(html(unborn, "check")).contains("due 20 March 2099").doesNotContain("born 20 March");
+    assertThat(unborn.form().command().facts()).containsEntry("born", new Value.NotKnown());
+    assertThat(unborn.form().command().family().orElseThrow().subject())
+        .containsOnlyKeys("status", "born");
+    assertThat(html(blank(fixture("adult-rapid-review")), "people-0"))
+        .doesNotContain("subject-status");
+  }
+
   private static ReferralOutline twoResidents() {
     ReferralOutline outline =
         save(
