@@ -22,6 +22,7 @@ import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
@@ -31,6 +32,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.TestView;
@@ -294,6 +296,27 @@ public record DecisionForm(
     DISSENT.error(data).ifPresent(errors::add);
     CommandOptionFields.OVERRIDE_REASON.error(data).ifPresent(errors::add);
     return errors;
+  }
+
+  /**
+   * Gives the engine's refusal for want of a quorum together with any mistakes in the answers, so
+   * that no one corrects a form that cannot be accepted. A correct form goes to the engine itself.
+   */
+  public List<FieldError> checkQuorum(FormData data) {
+    if (meeting.isOver(now) || checkAnswers(data).isEmpty()) {
+      return List.of();
+    }
+    Facts facts = view.assessment().facts();
+    return Stream.ofNullable(meeting.framework().bodies().get(meeting.status().body()))
+        .map(
+            rules ->
+                new QuorumRules(rules.on(step.businessIn(facts))).evaluate(item.sitting(), facts))
+        .filter(result -> !result.verdict().allows())
+        .map(QuorumRules.QuorumResult::reason)
+        .filter(
+            reason -> reason.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
+        .map(this::toFieldError)
+        .toList();
   }
 
   public List<FieldError> checkDisagreement(FormData data) {

@@ -117,14 +117,16 @@ public class DecisionController extends AbstractMeetingController {
               options -> execute(form.disagreement(data), form.timed(options)),
               view -> confirm(view, url, FlashMessage.DISAGREED));
     }
-    flow.check(form::checkAnswers);
     if (data.is(BUTTON, "report")) {
-      return flow.submit(
-          data,
-          options -> execute(form.command(data), form.reported(options)),
-          view -> confirm(view, url, FlashMessage.DECIDED));
+      return flow.check(form::checkAnswers)
+          .submit(
+              data,
+              options -> execute(form.command(data), form.reported(options)),
+              view -> confirm(view, url, FlashMessage.DECIDED));
     }
-    return flow.check(form::checkSitting)
+    return flow.check(form::checkQuorum)
+        .check(form::checkAnswers)
+        .check(form::checkSitting)
         .submit(
             data,
             options ->

@@ -215,6 +215,26 @@ class DecisionAtMeetingTest {
   }
 
   @Test
+  void gives_a_missing_quorum_with_the_mistakes_in_the_answers() {
+    Framework policy = BundledFrameworks.framework(new PartnershipId("dudley"));
+    CasePageFixture dudley =
+        CasePageFixture.of(policy, policy.pathway("child-rapid-review").orElseThrow())
+            .orElseThrow()
+            .advance();
+    MeetingView held =
+        dudley.meeting((Step.Decision) dudley.type.step("rapid-review").orElseThrow());
+    ItemStanding item = held.status().items().get(0);
+    ItemStanding alone = attendedBy(item, item.sitting().present().subList(0, 1));
+    DecisionForm inquorate =
+        DecisionForm.of(held, alone, dudley.view(), CasePageFixture.NOW).orElseThrow();
+
+    assertThat(inquorate.checkQuorum(FormData.empty()))
+        .extracting(error -> error.reason().rule())
+        .containsExactly("DU-C-01");
+    assertThat(form().checkQuorum(FormData.empty())).as("where none is set").isEmpty();
+  }
+
+  @Test
   void needs_a_chair_where_the_policy_names_one() {
     assertThat(FieldError.messageFor("chair", form().checkSitting(data())))
         .startsWith("Record who is chairing");
