@@ -1,10 +1,23 @@
 # The cards on the demo's first page. DemoPromises checks that each person has the work that their card describes.
+# "opens" is a path, or inquorate-meeting for the meeting in that file. Other cards open the person's home page.
 
 - role: Business manager
   partnership: mk-together
   person: grace-adeyemi
   picture: clocks
   waiting: has several live reviews. One has just begun, and another needs one more return before its panel meets.
+- role: Meeting administrator
+  partnership: dudley
+  person: sunita-bains
+  picture: quorum
+  opens: inquorate-meeting
+  waiting: is in a meeting that the police have yet to join. Select “Record the decision” to see it refused, with the rule.
+- role: Independent scrutineer
+  partnership: mk-together
+  person: imran-qureshi
+  picture: comparison
+  opens: /scrutiny
+  waiting: "compares his 4 partnerships. Select “Audit these cases: No further action” to start a joint audit."
 - role: School safeguarding lead
   partnership: kent
   person: joanna-reeve
@@ -24,12 +37,7 @@
   partnership: stockport
   person: judith-mayer
   picture: decision
-  waiting: has received a recommendation for a Serious Case Review, and must make the decision.
-- role: Independent scrutineer
-  partnership: mk-together
-  person: imran-qureshi
-  picture: comparison
-  waiting: has a panel's recommendation to agree or challenge, and can compare his 4 partnerships.
+  waiting: must decide whether to hold a Serious Case Review. Stockport's procedure dates from 2014, before these were replaced.
 - role: Independent reviewer
   partnership: mk-together
   person: miriam-aldous

@@ -101,6 +101,9 @@ public class DemoPartnershipWriter {
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
     }
+    if (partnership.equals(DemoInquorateMeeting.CLERK.partnership())) {
+      stoppedEarly.addAll(new DemoInquorateMeeting(casework, seeder).start());
+    }
     new RecurringDutyProjector(nested, cache, clock).rebuild(partnership);
     casework.partnerships().backfillCaseProjections(partnership);
     return stoppedEarly;

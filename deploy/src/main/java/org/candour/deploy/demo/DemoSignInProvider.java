@@ -4,8 +4,10 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.candour.api.people.auth.TokenIssuer;
+import org.candour.application.Casework;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.partnerships.PartnershipService;
@@ -22,6 +24,8 @@ import org.eclipse.microprofile.config.Config;
  */
 @SingletonBean
 public class DemoSignInProvider implements DemoSignIns {
+  private static final Logger LOG = Logger.getLogger(DemoSignInProvider.class.getName());
+  private static final String INQUORATE_MEETING = "inquorate-meeting";
   private static final List<Role> ROLES = bundledRoles();
 
   private final Config config;
@@ -29,6 +33,7 @@ public class DemoSignInProvider implements DemoSignIns {
   private final PartnershipService partnerships;
   private final PartnershipProvisioner provisioner;
   private final DemoSeedingQueue queue;
+  private final DemoInquorateMeeting meeting;
 
   @Inject
   public DemoSignInProvider(
@@ -36,12 +41,14 @@ public class DemoSignInProvider implements DemoSignIns {
       DemoSeeder seeder,
       PartnershipService partnerships,
       PartnershipProvisioner provisioner,
-      DemoSeedingQueue queue) {
+      DemoSeedingQueue queue,
+      Casework casework) {
     this.config = config;
     this.seeder = seeder;
     this.partnerships = partnerships;
     this.provisioner = provisioner;
     this.queue = queue;
+    this.meeting = new DemoInquorateMeeting(casework, seeder);
   }
 
   @Override
@@ -87,8 +94,61 @@ public class DemoSignInProvider implements DemoSignIns {
                     role.path("person").asText(),
                     role.path("partnership").asText(),
                     role.path("waiting").asText(),
-                    role.path("picture").asText()))
+                    role.path("picture").asText(),
+                    role.path("opens").asText()))
         .toList();
+  }
+
+  @Override
+  public Optional<String> startingPage(Role role) {
+    if (!demonstration() || role.opens().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!role.opens().equals(INQUORATE_MEETING)) {
+      return Optional.of(role.opens());
+    }
+    try {
+      return queue.awaitUnlessStalled(DemoInquorateMeeting.CLERK.partnership()::equals)
+          ? inquorateMeeting()
+          : Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  /** One visitor at a time, so that two do not each start a meeting. */
+  private synchronized Optional<String> inquorateMeeting() throws InterruptedException {
+    Optional<String> underWay = meeting.find();
+    // A write could time out on a lock that seeding holds.
+    if (underWay.isPresent() || !queue.awaitUnlessStalled(partnership -> true)) {
+      return underWay;
+    }
+    meeting.start().forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
+    return meeting.find();
+  }
+
+  /** A partnership that is still to be seeded will start on its bundled policy. */
+  @Override
+  public List<Framework> frameworks() {
+    if (!demonstration()) {
+      return List.of();
+    }
+    List<PartnershipId> existing = provisioner.all();
+    return DemoUser.partnerships(DemoUser.all().stream()).stream()
+        .map(
+            id ->
+                Optional.of(id)
+                    .filter(existing::contains)
+                    .flatMap(this::inForce)
+                    .orElseGet(() -> provisioner.framework(id)))
+        .toList();
+  }
+
+  private Optional<Framework> inForce(PartnershipId partnership) {
+    return partnerships
+        .resolveCaller(new TenantUser(partnership, seeder.manager(partnership).person()))
+        .map(caller -> caller.framework());
   }
 
   private Optional<Person> toPerson(

@@ -71,7 +71,7 @@ public record BrowserUser(Page page, String partnership) {
   public void signInAs(String name) {
     Element button =
         Jsoup.parse(page.request().get("/sign-in").text())
-            .expectFirst("button:contains(" + name + ")");
+            .expectFirst("#all-users button:contains(" + name + ")");
     FormData form = FormData.create();
     button
         .closest("form")

@@ -51,7 +51,7 @@ class ManualPicturesIT extends BrowserTest {
       ofThePartnership(manager);
       ofACase(manager);
       ofTheAnnualReport();
-      ofThePolicyEditor(manager);
+      ofARefusal();
       ofAReport();
       ofOtherRoles();
     }
@@ -85,10 +85,16 @@ class ManualPicturesIT extends BrowserTest {
     take(HELP + "meeting", "Agenda", DESKTOP, 1150);
   }
 
-  private void ofThePolicyEditor(BrowserUser manager) {
-    manager.beginsDraft();
-    manager.open("/policy/draft/pathway?at=reviews.child-rapid-review");
-    take(README + "policy-editor", "Referral", DESKTOP, 1150);
+  private void ofARefusal() {
+    page.navigate("/sign-in");
+    page.locator(".cd-role:has-text('Not quorate') button").click();
+    page.getByLabel("No", new Page.GetByLabelOptions().setExact(true)).check();
+    page.check("#option");
+    page.click("button[value=decide]");
+    page.locator(".govuk-error-summary summary").first().click();
+
+    page.evaluate("window.scrollTo(0, 0)");
+    take(README + "refusal", "DU-C-01", DESKTOP, 900);
   }
 
   private void ofAReport() {

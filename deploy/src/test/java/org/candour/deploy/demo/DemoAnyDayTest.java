@@ -53,6 +53,8 @@ class DemoAnyDayTest {
       Casework casework = installation.at(clock.instant());
       DemoRolesTest.assertWorkIsWaiting(casework, start);
       assertThat(casework.partnerships().of(new PersonId("imran-qureshi"))).hasSize(4);
+      DemoSeeder seeder = new DemoFixture(installation, clock.instant()).seeder;
+      assertThat(new DemoInquorateMeeting(casework, seeder).find()).isPresent();
       assertOverviewHasFigures(casework);
       assertLastYearsReportHasFigures(casework);
     }

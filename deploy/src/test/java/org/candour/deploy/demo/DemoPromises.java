@@ -35,6 +35,7 @@ record DemoPromises(Casework casework) {
           assertThat(casework.lists().work(user, true, 1).due().rows())
               .isNotEmpty()
               .noneMatch(ListRows.WorkRow::overdue);
+      case "quorum" -> assertThat(user).isEqualTo(DemoInquorateMeeting.CLERK);
       case "chronology" -> assertPapersAreReady(user);
       case "report" ->
           assertThat(tasks(user)).anyMatch(task -> task.kind() == Task.Kind.SIGN_OFF_REPORT);

@@ -38,7 +38,8 @@ class DemoSeedingTest {
               demo.seeder,
               demo.casework.partnerships(),
               demo.provisioner,
-              new DemoSeedingQueue()) {
+              new DemoSeedingQueue(),
+              demo.casework) {
             @Override
             public boolean demonstration() {
               return true;
@@ -46,6 +47,7 @@ class DemoSeedingTest {
           };
 
       assertThat(signIn.people()).isEqualTo(DemoServiceUsers.all());
+      assertThat(signIn.frameworks()).as("the policies that they would start on").hasSize(4);
     }
   }
 

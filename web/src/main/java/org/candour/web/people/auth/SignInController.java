@@ -41,6 +41,7 @@ public class SignInController extends AbstractPageController {
         SignInPage.of(
             people,
             demonstration().map(DemoSignIns::roles).orElse(List.of()),
+            demonstration().map(DemoSignIns::frameworks).orElse(List.of()),
             safeRedirectTarget(to),
             oidc.isConfigured()));
   }
@@ -49,13 +50,25 @@ public class SignInController extends AbstractPageController {
   @Path("sign-in")
   @RateLimited(RateLimit.SIGN_IN)
   public Response signIn(
-      @FormParam("person") @Nullable String person, @FormParam("to") @Nullable String to) {
+      @FormParam("person") @Nullable String person,
+      @FormParam("role") @Nullable String role,
+      @FormParam("to") @Nullable String to) {
     if (person == null || !demonstration().map(d -> d.isDemoUser(person)).orElse(false)) {
       throw new NotFoundException();
     }
-    return sessions
-        .begin(request, new PersonId(person), Optional.empty(), safeRedirectTarget(to))
-        .build();
+    String target =
+        demonstration()
+            .flatMap(demo -> startingPage(demo, person, role))
+            .orElse(safeRedirectTarget(to));
+    return sessions.begin(request, new PersonId(person), Optional.empty(), target).build();
+  }
+
+  private static Optional<String> startingPage(
+      DemoSignIns demo, String person, @Nullable String title) {
+    return demo.roles().stream()
+        .filter(role -> role.personId().equals(person) && role.title().equals(title))
+        .findFirst()
+        .flatMap(demo::startingPage);
   }
 
   @GET

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.framework.Framework;
 import org.candour.http.DemoSignIns.Person;
 import org.candour.http.DemoSignIns.Role;
 
@@ -13,7 +14,12 @@ import org.candour.http.DemoSignIns.Role;
  *
  * @param oidcConfigured whether sign-in through an OIDC provider is configured
  */
-public record SignInPage(List<Card> cards, List<Group> groups, String to, boolean oidcConfigured) {
+public record SignInPage(
+    List<Card> cards,
+    List<RulesComparison> rules,
+    List<Group> groups,
+    String to,
+    boolean oidcConfigured) {
   /** The demo users of one partnership. */
   public record Group(String id, String name, List<Person> people) {}
 
@@ -46,7 +52,12 @@ public record SignInPage(List<Card> cards, List<Group> groups, String to, boolea
         .map(person -> new Card(role, person));
   }
 
-  static SignInPage of(List<Person> people, List<Role> roles, String to, boolean broker) {
+  static SignInPage of(
+      List<Person> people,
+      List<Role> roles,
+      List<Framework> frameworks,
+      String to,
+      boolean broker) {
     Map<String, List<Person>> byPartnership =
         people.stream()
             .collect(
@@ -54,6 +65,7 @@ public record SignInPage(List<Card> cards, List<Group> groups, String to, boolea
                     Person::partnershipId, LinkedHashMap::new, Collectors.toList()));
     return new SignInPage(
         roles.stream().flatMap(role -> card(role, people)).toList(),
+        frameworks.stream().flatMap(framework -> RulesComparison.of(framework).stream()).toList(),
         byPartnership.values().stream()
             .map(
                 persons ->

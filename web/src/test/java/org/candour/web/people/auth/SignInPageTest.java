@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.work.home.TaskCounts;
+import org.candour.config.BundledFrameworks;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.http.DemoSignIns.Person;
 import org.candour.http.DemoSignIns.Role;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +33,8 @@ class SignInPageTest {
     SignInPage page =
         SignInPage.of(
             PEOPLE,
-            List.of(new Role("Police lead", "b", "south", "has a return to send.", "request")),
+            List.of(new Role("Police lead", "b", "south", "has a return to send.", "request", "")),
+            List.of(),
             "/",
             false);
     assertEquals(2, page.groups().size());
@@ -44,12 +50,47 @@ class SignInPageTest {
   }
 
   @Test
+  void compares_the_rules_of_the_frameworks_and_says_where_one_sets_none() {
+    List<Framework> frameworks =
+        Stream.of("mk-together", "dudley", "stockport", "kent")
+            .map(id -> BundledFrameworks.framework(new PartnershipId(id)))
+            .toList();
+    SignInPage page = SignInPage.of(PEOPLE, List.of(), frameworks, "/", false);
+
+    String html = TestPageRenderer.page("auth/demo.vm", Page.plain("Sign in"), page);
+
+    assertThat(Jsoup.parse(html).select("tbody tr").eachText())
+        .satisfiesExactly(
+            mk ->
+                assertThat(mk)
+                    .containsSubsequence(
+                        "Local Case Review Panel", "Not set", "15 working days after the referral"),
+            dudley ->
+                assertThat(dudley)
+                    .containsSubsequence(
+                        "Rapid Review meeting",
+                        "the police",
+                        "15 working days after the local authority became aware"),
+            stockport ->
+                assertThat(stockport)
+                    .containsSubsequence("Learning and Improvement Panel", "Not set", "10 weeks"),
+            itsChair ->
+                assertThat(itsChair)
+                    .containsSubsequence(
+                        "Independent Chair", "Does not apply", "Set for each case"),
+            kent ->
+                assertThat(kent)
+                    .containsSubsequence(
+                        "Rapid Review Group", "Not set", "day 14 from the referral"));
+  }
+
+  @Test
   void sends_people_to_the_sign_in_of_their_organisation_and_on_to_where_they_were_going() {
     String html =
         TestPageRenderer.page(
             "auth/sign-in.vm",
             Page.plain("Sign in"),
-            SignInPage.of(List.of(), List.of(), "/p/north/cases", true));
+            SignInPage.of(List.of(), List.of(), List.of(), "/p/north/cases", true));
     assertTrue(html.contains("Sign in with your organisation’s account"), html);
     assertTrue(html.contains("href=\"/sign-in/go?to=/p/north/cases\""), html);
   }
@@ -60,7 +101,7 @@ class SignInPageTest {
         TestPageRenderer.page(
             "auth/sign-in.vm",
             Page.plain("Sign in"),
-            SignInPage.of(List.of(), List.of(), "/", false));
+            SignInPage.of(List.of(), List.of(), List.of(), "/", false));
     assertTrue(html.contains("has not been set up"), html);
   }
 

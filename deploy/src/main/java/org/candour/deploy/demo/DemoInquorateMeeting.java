@@ -1,0 +1,89 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * The meeting at which a visitor sees a decision refused for want of a quorum.
+ *
+ * <p>A decision is refused only on the day of its meeting, because afterwards it is a report of
+ * what happened. A visitor may also complete the quorum. Either way, the next visitor gets a new
+ * case and meeting.
+ */
+record DemoInquorateMeeting(Casework casework, DemoSeeder seeder) {
+  private static final JsonNode DATA = DemoDataFiles.read("inquorate-meeting");
+  private static final long START_INTERVAL_SECONDS = Duration.ofMinutes(15).toSeconds();
+
+  static final TenantUser CLERK =
+      new TenantUser(
+          new PartnershipId(DATA.path("partnership").asText()),
+          new PersonId(DATA.path("clerk").asText()));
+
+  /** Returns the path of an undecided case at a meeting that is under way without its quorum. */
+  Optional<String> find() {
+    Instant now = casework.now();
+    return casework.lists().meetings(CLERK).stream()
+        .filter(row -> row.startsAt().day().equals(LondonTime.dayOf(now)))
+        .flatMap(row -> casework.meetings().view(CLERK, row.body(), row.meeting()).stream())
+        .filter(meeting -> meeting.hasBegun(now) && meeting.status().attended())
+        .flatMap(meeting -> inquorateItem(meeting).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> inquorateItem(MeetingView meeting) {
+    return meeting.status().items().stream()
+        .filter(item -> item.concluded().isEmpty() && !item.quorum().allows())
+        .findFirst()
+        .map(
+            item ->
+                "/p/%s/meetings/%s/%s/items/%s"
+                    .formatted(
+                        CLERK.partnership().value(),
+                        meeting.status().body(),
+                        meeting.status().meeting(),
+                        item.item()));
+  }
+
+  /** Refers a new case and starts its meeting. Returns the reason if the script stopped early. */
+  List<String> start() {
+    long now = casework.now().getEpochSecond();
+    Instant started = Instant.ofEpochSecond(now - now % START_INTERVAL_SECONDS);
+    Map<String, String> values = Map.of("$child", nextChild(), "$started", started.toString());
+    JsonNode scripts = DATA.path("scripts").deepCopy();
+    fillIn(scripts, values);
+    return seeder.runScripts(CLERK.partnership(), scripts);
+  }
+
+  private static void fillIn(JsonNode node, Map<String, String> values) {
+    if (node instanceof ObjectNode object) {
+      object.properties().stream()
+          .filter(field -> values.containsKey(field.getValue().asText()))
+          .forEach(
+              field -> field.setValue(TextNode.valueOf(values.get(field.getValue().asText()))));
+    }
+    node.forEach(child -> fillIn(child, values));
+  }
+
+  /** Takes the names in turn, so that a case does not look like a duplicate of the last. */
+  private String nextChild() {
+    return DATA.path("children")
+        .valueStream()
+        .map(JsonNode::asText)
+        .map(name -> Map.entry(name, casework.lists().find(CLERK, name, 1).rows().size()))
+        .min(Map.Entry.comparingByValue())
+        .orElseThrow()
+        .getKey();
+  }
+}

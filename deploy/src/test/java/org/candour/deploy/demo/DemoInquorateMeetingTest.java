@@ -1,0 +1,106 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.DemoInquorateMeeting.CLERK;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("database")
+@DisplayName("The demo's meeting without a quorum")
+class DemoInquorateMeetingTest {
+  @AutoClose private final DemoFixture demo = DemoFixture.withPeople("dudley");
+  private final DemoInquorateMeeting meeting = new DemoInquorateMeeting(demo.casework, demo.seeder);
+
+  /** The meeting's path has the form /p/partnership/meetings/body/meeting/items/item. */
+  private Outcome<MeetingView> execute(String path, Function<String, MeetingCommand> ofItem) {
+    String[] parts = path.split("/", -1);
+    return demo.casework
+        .meetings()
+        .execute(CLERK, parts[4], parts[5], ofItem.apply(parts[7]), CommandOptions.now());
+  }
+
+  private static MeetingCommand decision(String item) {
+    Map<String, Value> answers =
+        Map.of(
+            "immediate-danger", new Value.YesNo(false),
+            "reasons", new Value.Text("The criteria are met."));
+    return new AgendaCommand.DecideItem(item, "cspr", answers, List.of(), Optional.empty());
+  }
+
+  private String started() {
+    assertThat(meeting.start()).as("scripts that stopped early").isEmpty();
+    return meeting.find().orElseThrow();
+  }
+
+  private void assertRefusedOnlyForItsQuorum(String path) {
+    Outcome<MeetingView> outcome = execute(path, DemoInquorateMeetingTest::decision);
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    assertThat(((Outcome.Refused<MeetingView>) outcome).reasons())
+        .singleElement()
+        .asString()
+        .contains("DU-C-01");
+  }
+
+  /** Just after midnight on a Sunday, late on Christmas Day, and a working morning. */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-06-13T23:01:00Z", "2026-12-25T23:50:00Z", "2026-06-11T09:20:00Z"})
+  void refuses_a_decision_at_any_time_and_again_for_the_next_visitor(Instant now) {
+    demo.advance(Duration.between(demo.clock.instant(), now));
+    String path = started();
+
+    assertRefusedOnlyForItsQuorum(path);
+
+    assertThat(meeting.find()).contains(path);
+  }
+
+  @Test
+  void is_replaced_once_its_day_is_over() {
+    String first = started();
+    demo.waitDays(1);
+    assertThat(meeting.find()).isEmpty();
+
+    String second = started();
+
+    assertThat(second).isNotEqualTo(first);
+    assertRefusedOnlyForItsQuorum(second);
+    assertThat(demo.casework.lists().find(CLERK, "Elsie Warrender", 1).rows()).hasSize(1);
+  }
+
+  @Test
+  void can_decide_once_the_police_arrive_and_is_then_replaced() {
+    String first = started();
+    MeetingCommand arrival =
+        new AttendanceCommand.Arrive(
+            new PersonId("jo-stanton"),
+            AttendanceClass.MEMBER,
+            MeetingMode.REMOTE,
+            Optional.of("police"));
+    DemoScriptRunner.requireSuccess(execute(first, item -> arrival));
+    assertThat(meeting.find()).isEmpty();
+    DemoScriptRunner.requireSuccess(execute(first, DemoInquorateMeetingTest::decision));
+
+    assertRefusedOnlyForItsQuorum(started());
+  }
+}
