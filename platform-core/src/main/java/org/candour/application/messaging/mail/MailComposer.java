@@ -13,7 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.WriteConflictException;
 import org.candour.domain.framework.Framework;
 
 /** Renders one person's outbox rows as an email, and drops the rows that no longer apply. */
@@ -21,8 +23,24 @@ record MailComposer(MailEnqueuer context) {
   /** The kinds that have their own renderer and are never listed with others. */
   private static final Set<MailKind> STANDALONE_KINDS = Set.of(MailKind.MEETING, MailKind.INVITED);
 
-  /** Renders the email. Empty if nothing still applies or the recipient has no address. */
+  /**
+   * Renders the email. Empty if nothing still applies, or if it has failed. One that cannot be
+   * written is failed, because it would otherwise stay first in its partnership's queue.
+   */
   Optional<RenderedMail> write(List<OutboxRow> rows) {
+    try {
+      return compose(rows);
+    } catch (WriteConflictException | DatabaseUnavailableException e) {
+      throw e; // not this email's fault, so it stays in the queue
+    } catch (RuntimeException e) {
+      MailFailure failure = MailFailure.notWritten(context.partnership(), rows.get(0).mail(), e);
+      end(rows, OutboxRow.State.FAILED, failure.code());
+      return Optional.empty();
+    }
+  }
+
+  private Optional<RenderedMail> compose(List<OutboxRow> rows) {
+
     OutboxRow first = rows.get(0);
     Optional<Framework> inForce = context.data().history().on(context.today());
     if (inForce.isEmpty()) {

@@ -1,7 +1,9 @@
 package org.candour.application.messaging.mail;
 
 import java.util.Locale;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.candour.domain.tenancy.PartnershipId;
 
 /** The reason an email was not delivered, with a message for the business unit. */
 public enum MailFailure {
@@ -17,6 +19,11 @@ public enum MailFailure {
       true,
       "The service was restored from a backup taken while this email was queued, so it may already have been sent.",
       "If it did not arrive, send it again."),
+  /** A fault in the service prevented the email from being written. */
+  NOT_WRITTEN(
+      true,
+      "A fault in this service stopped it from being written.",
+      "Tell the person yourself and contact your IT support. Send it again once the fault is fixed."),
   /** The mail server reported a temporary failure. */
   NOT_NOW(false, "The mail server reported a temporary problem.", "We will try again."),
   /** The mail server rejected the sender or the message, such as for a daily limit. */
@@ -35,6 +42,9 @@ public enum MailFailure {
       "The mail server could not be reached.",
       "We will try again. If this continues, contact your IT support.");
 
+  private static final Logger LOG = Logger.getLogger(MailFailure.class.getName());
+  private static final int LOGGED_FRAMES = 12;
+
   private final boolean permanent;
   private final String text;
   private final String remedy;
@@ -43,6 +53,25 @@ public enum MailFailure {
     this.permanent = permanent;
     this.text = message;
     this.remedy = remedy;
+  }
+
+  /**
+   * Logs a fault in writing an email, and returns the failure to record. The fault's message is
+   * left out, because it may quote a case.
+   */
+  public static MailFailure notWritten(
+      PartnershipId partnership, String mail, RuntimeException fault) {
+    LOG.warning(
+        () ->
+            "Email "
+                + mail
+                + " of "
+                + partnership
+                + " could not be written: "
+                + fault.getClass().getName()
+                + " at "
+                + Stream.of(fault.getStackTrace()).limit(LOGGED_FRAMES).toList());
+    return NOT_WRITTEN;
   }
 
   /** Returns whether the failure is permanent, so that a retry is pointless. */
@@ -66,6 +95,7 @@ public enum MailFailure {
    */
   public String code() {
     return switch (this) {
+      case NOT_WRITTEN -> "REFUSED";
       case SENDER_REFUSED -> "NOT-NOW";
       case SIGN_IN_REFUSED -> "AWAY";
       default -> name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,6 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.logging.Handler;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
@@ -31,6 +37,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
@@ -356,6 +363,50 @@ class MailTest {
           done(casework.mail().execute(panel.user("manager"), again, CommandOptions.now()))
               .notSent());
       assertEquals(1, sent(panel, minutes(500)).size());
+    }
+
+    @Test
+    void fails_alone_if_it_cannot_be_worded_and_logs_none_of_its_text(TestStore db) {
+      PanelFixture panel = withEmailAddresses(db, "director", "nurse");
+      String reference = referred(panel, minutes(1));
+      String subject =
+          db.store()
+              .inTransaction(tx -> tx.cases().byReference(db.here(), reference))
+              .orElseThrow()
+              .id();
+      // The key of a pack's email must name a body and a meeting.
+      OutboxRow unreadable =
+          OutboxRow.of(Ids.next(NOW), new PersonId("nurse"), "papers", subject, "Alex", "1", NOW)
+              .unbatched(NOW);
+      db.store()
+          .inTransaction(
+              tx -> {
+                tx.repository(OutboxRepository.class).put(db.here(), List.of(unreadable));
+                return unreadable;
+              });
+      ByteArrayOutputStream log = new ByteArrayOutputStream();
+      Handler handler = new StreamHandler(log, new SimpleFormatter());
+      Logger logger = Logger.getLogger(MailFailure.class.getName());
+      logger.addHandler(handler);
+
+      try {
+        assertThat(sent(panel, minutes(4)))
+            .extracting(mail -> mail.person().value())
+            .containsExactly("director");
+      } finally {
+        logger.removeHandler(handler);
+        handler.close();
+      }
+
+      assertThat(log.toString(StandardCharsets.UTF_8))
+          .contains(unreadable.id(), "StringIndexOutOfBoundsException", "PackNotifier")
+          .doesNotContain("Alex", "Exception:");
+      assertEquals(List.of(), sent(panel, minutes(500)), "it is not tried again");
+      MailService mail = casework(panel, minutes(500)).mail();
+      assertEquals(1, mail.failed(panel.user("manager")));
+      assertThat(mail.view(panel.user("manager")).orElseThrow().notSent())
+          .extracting(failed -> failed.name() + " " + failed.why())
+          .containsExactly("nurse NOT_WRITTEN");
     }
 
     @Test
