@@ -150,6 +150,17 @@ public record ReviewType(
             || !followsDecisionOfBody(step));
   }
 
+  /**
+   * Returns whether a return is further work, such as a management review, and not the first that
+   * an agency hears of the case: it follows another return or a body's decision.
+   */
+  public boolean isFurtherReturn(Step step) {
+    return followsDecisionOfBody(step)
+        || steps.stream()
+            .filter(other -> !other.id().equals(step.id()) && asksForReturn(other))
+            .anyMatch(other -> precedes(other.id(), step.id()));
+  }
+
   private boolean isRequested(Step step) {
     return step.guard().neededUntil().isPresent()
         || steps.stream()

@@ -7,6 +7,7 @@ import static org.candour.deploy.fixture.Values.user;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
@@ -51,6 +53,7 @@ class ManagementReviewTest {
   /** The council repeats one entry exactly and one with other words, and adds a third. */
   @BeforeAll
   static void sendTheCouncils() {
+    demo.setEmail(UNIT, CONTACT.person(), "Colin West", "colin.west@example.org");
     reference = demo.runScript(UNIT.partnership(), "management-reviews");
     Value entries =
         new Value.Rows(
@@ -109,6 +112,23 @@ class ManagementReviewTest {
                 .lines())
         .extracting(line -> line.agency().orElseThrow())
         .containsExactly("mkcc", "cnwl", "mkcc", "mkcc", "cnwl", "mkcc");
+  }
+
+  @Test
+  void is_asked_for_by_name_and_not_as_a_first_information_request() {
+    demo.advance(Duration.ofMinutes(10));
+
+    assertThat(demo.mail(UNIT.partnership()))
+        .flatExtracting(RenderedMail::items)
+        .filteredOn(item -> item.link().path().contains(STEP))
+        .isNotEmpty()
+        .allSatisfy(
+            item -> {
+              assertThat(item.subject()).contains("management review");
+              assertThat(item.toString())
+                  .contains("secure your records", "do not discuss")
+                  .doesNotContain("information request");
+            });
   }
 
   @Test

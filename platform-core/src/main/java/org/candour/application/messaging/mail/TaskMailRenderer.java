@@ -207,9 +207,13 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     }
     List<String> path =
         List.of("cases", reference, "reviews", task.review(), "steps", task.step(), "return");
-    return task.kind() == Task.Kind.RETURN && !review.type().isMatter()
-        ? text.request(name.apply(review), task.owner().name(), meetingThatNeeds(review), path)
-        : text.task(task.name(), new MailItem.Link("Reply for " + task.owner().name(), path));
+    MailItem.Link reply = new MailItem.Link("Reply for " + task.owner().name(), path);
+    if (task.kind() != Task.Kind.RETURN || review.type().isMatter()) {
+      return text.task(task.name(), reply);
+    }
+    return review.type().step(task.step()).filter(review.type()::isFurtherReturn).isPresent()
+        ? text.furtherRequest(task.name(), name.apply(review), reply)
+        : text.request(name.apply(review), task.owner().name(), meetingThatNeeds(review), path);
   }
 
   private String meetingThatNeeds(ReviewStatus review) {

@@ -100,6 +100,22 @@ record TaskMailText(
         SECURE_RECORDS + ". We need a reply even if you do not know the person or their family.");
   }
 
+  /**
+   * Words a request for further work, such as a management review, by the policy's name for it. The
+   * agency may still be new to the case.
+   */
+  MailItem furtherRequest(String name, String review, MailItem.Link link) {
+    MailItem item = task(name, link);
+    return isReminder()
+        ? item
+        : item.withOpening(
+            "The type of review is “"
+                + review
+                + "”. "
+                + SECURE_RECORDS
+                + ", if you have not already. Please do not discuss this request with the person or their family.");
+  }
+
   private MailItem returnItem(
       String subject, String opening, MailItem.Link link, String closing, String essential) {
     return new MailItem(
