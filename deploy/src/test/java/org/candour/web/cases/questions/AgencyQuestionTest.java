@@ -138,6 +138,15 @@ class AgencyQuestionTest {
         .toList();
   }
 
+  /** Returns who is now emailed that an agency has replied, each with the email's words. */
+  private List<String> replyMails() {
+    demo.advance(Duration.ofMinutes(10));
+    return demo.mail(MK).stream()
+        .flatMap(mail -> mail.items().stream().map(item -> mail.person() + " " + item))
+        .filter(line -> line.contains("has replied to your question"))
+        .toList();
+  }
+
   private List<MailItem> mailTo(TenantUser user) {
     demo.advance(Duration.ofMinutes(10));
     return demo.mail(MK).stream()
@@ -189,6 +198,21 @@ class AgencyQuestionTest {
     assertThat(tasks(OFFICER)).isEmpty();
     assertThat(tasks(MANAGER)).noneMatch(name -> name.endsWith("reply to a question"));
     assertRefused(attempt(OFFICER, reply(id, false)), "already has a reply");
+  }
+
+  @Test
+  void has_its_reply_announced_only_to_the_asker_while_they_can_open_the_case() {
+    done(attempt(OFFICER, reply(ask("tvp"), false)));
+    assertThat(replyMails())
+        .singleElement()
+        .asString()
+        .startsWith(REVIEWER.person().value())
+        .contains(reference)
+        .doesNotContain(QUESTION, "Quorn", "Police");
+
+    done(attempt(NURSE, reply(ask("cnwl"), false)));
+    demo.declareConflict(MANAGER, reference, REVIEWER.person());
+    assertThat(replyMails()).isEmpty();
   }
 
   @Test

@@ -34,7 +34,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Emails about changes to a request for a return: proposals and conflicts of interest to the
- * business unit, its answers to the proposer, and a receipt for a return that it uploads.
+ * business unit, its answers to the proposer, a receipt for a return that it uploads, and word of
+ * an agency's reply to the person who asked it a question.
  */
 public final class ReturnNotifier {
   private static final String KEY_PREFIX = "return-change#";
@@ -103,15 +104,23 @@ public final class ReturnNotifier {
           : Stream.empty();
     }
     if (event instanceof ReturnEvent.ReturnProposalAnswered answered) {
-      return Journal.of(update.journal()).find(answered.sequence()).stream()
-          .map(proposal -> proposal.entry().metadata().by().person());
+      return authorOf(answered.sequence(), update);
     }
+    if (event instanceof QuestionEvent.QuestionReplied replied) {
+      return authorOf(replied.question(), update);
+    }
+
     if (event instanceof ReturnEvent.ReturnUploaded uploaded && context.caller().inBusinessUnit()) {
       return peopleOf(List.of(uploaded.agency()), context, update);
     }
     return IdentityChange.changesFacts(event)
         ? searchedWithWrongDetails(context, update, entry)
         : Stream.empty();
+  }
+
+  private static Stream<PersonId> authorOf(long sequence, UpdatedCase update) {
+    return Journal.of(update.journal()).find(sequence).stream()
+        .map(known -> known.entry().metadata().by().person());
   }
 
   /** Those whose task a proposal is, or the whole business unit if none of them can open it. */
@@ -193,6 +202,14 @@ public final class ReturnNotifier {
               loaded.assessment(), answered.review(), answered.step(), answered.agency())
           .filter(owed -> owed.status().isOwed())
           .map(owed -> answer(answered, owed, reference, loaded));
+    }
+    if (entry.event() instanceof QuestionEvent.QuestionReplied) {
+      return Optional.of(
+          MailItem.of(
+              MailKind.YOURS,
+              "An agency has replied to your question (" + reference + ")",
+              "An agency has replied to your question in case " + reference + ".",
+              MailItem.Link.to("Read the reply", "cases", reference, "returns")));
     }
     if (entry.event() instanceof ReturnEvent.ReturnUploaded uploaded) {
       return AgencyReturn.find(
