@@ -1,5 +1,8 @@
 package org.candour.domain.criteria;
 
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -23,6 +26,8 @@ import org.candour.domain.rule.Plural;
 public record CaseSubject(List<String> names, Optional<String> born, List<CaseSubject> others) {
   private static final Pattern SEPARATORS = Pattern.compile("[\\s\\p{Pd}]+");
   private static final Pattern WHOLE_DATE = Pattern.compile("^\\d{1,2} ");
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.UK);
 
   /** The maximum total length of the names stored for lists, in characters. */
   private static final int MAX_NAMES_LENGTH = 1_900;
@@ -220,6 +225,28 @@ public record CaseSubject(List<String> names, Optional<String> born, List<CaseSu
                     other.names.stream()
                         .map(SearchNormaliser::terms)
                         .anyMatch(otherName -> mayBeSamePerson(name, otherName, sameBirth)));
+  }
+
+  /**
+   * Like {@link #mayBeSamePerson}, but also if the day and month of birth may have been swapped.
+   * This is only enough for a hint to someone who is making a referral.
+   */
+  public boolean resembles(CaseSubject other) {
+    return mayBeSamePerson(other)
+        || (other.born.isPresent()
+            && other.born.equals(bornWithDayAndMonthSwapped())
+            && new CaseSubject(names, Optional.empty()).mayBeSamePerson(other));
+  }
+
+  /** Returns "3 April 2019" for 4 March 2019; empty unless the day could be a month. */
+  private Optional<String> bornWithDayAndMonthSwapped() {
+    try {
+      return born.map(text -> LocalDate.parse(text, DATE))
+          .map(day -> LocalDate.of(day.getYear(), day.getDayOfMonth(), day.getMonthValue()))
+          .map(DATE::format);
+    } catch (DateTimeException e) {
+      return Optional.empty(); // only a month or year is known, or the day is after the 12th
+    }
   }
 
   private static boolean mayBeSamePerson(List<String> name, List<String> other, boolean sameBirth) {

@@ -34,7 +34,7 @@ public record CasePeople(List<CaseSubject> subjects, List<CaseSubject> relatives
 
   /** Whether this may be one of the subjects. */
   public boolean hasSubject(CaseSubject other) {
-    return subjects.stream().anyMatch(other::mayBeSamePerson);
+    return subjects.stream().anyMatch(other::resembles);
   }
 
   /**

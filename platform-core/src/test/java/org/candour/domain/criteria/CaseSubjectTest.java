@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.family.CasePeople;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -103,5 +104,29 @@ class CaseSubjectTest {
     assertFalse(subject.mayBeSamePerson(new CaseSubject(List.of("Zoe O'Brein"), Optional.empty())));
     assertFalse(subject.mayBeSamePerson(new CaseSubject(List.of("Zoe"), Optional.empty())));
     assertFalse(CaseSubject.unknown().mayBeSamePerson(CaseSubject.unknown()));
+  }
+
+  @Test
+  void resembles_a_namesake_whose_day_and_month_of_birth_are_swapped() {
+    CaseSubject zoe = born("Zoe O'Brien", "4 March 2019");
+    CaseSubject swapped = born("zoe obrien", "3 April 2019");
+
+    assertTrue(new CasePeople(List.of(zoe), List.of()).hasSubject(swapped));
+    assertFalse(zoe.mayBeSamePerson(swapped), "it refuses and erases nothing");
+    assertFalse(zoe.isSamePerson(swapped), "it closes no case to anyone");
+    for (CaseSubject other :
+        List.of(
+            born("Zoe O'Brien", "3 April 2018"),
+            born("Zoe O'Brien", "5 April 2019"),
+            born("Zoe O'Brien", "23 April 2019"),
+            born("Zoe O'Brien", "April 2019"),
+            born("Zoe O'Brein", "3 April 2019"),
+            born("Amy O'Brien", "3 April 2019"))) {
+      assertFalse(new CasePeople(List.of(zoe), List.of()).hasSubject(other), other.displayText());
+    }
+  }
+
+  private static CaseSubject born(String name, String day) {
+    return new CaseSubject(List.of(name), Optional.of(day));
   }
 }

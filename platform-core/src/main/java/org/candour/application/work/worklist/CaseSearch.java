@@ -103,7 +103,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
         byFamily(
             without(cases, matches),
             family.stream().flatMap(RelativeSearch::cluesTo).toList(),
-            other -> family.stream().anyMatch(other::mayBeSamePerson),
+            other -> family.stream().anyMatch(other::resembles),
             Long.MAX_VALUE));
     return read(request -> rows(request, matches));
   }

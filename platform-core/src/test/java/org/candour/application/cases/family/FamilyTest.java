@@ -214,6 +214,9 @@ class FamilyTest {
     assertThat(scenario.referredBefore("Oscar Price", "name=Sian OBrien;born=1970-01-01"))
         .isEmpty();
     assertThat(scenario.referredBefore("Oscar Price", "name=Sian")).isEmpty();
+    assertThat(scenario.referredBefore("Oscar Price", "name=Sian OBrien;born=1999-02-06"))
+        .as("the day and month of birth are swapped")
+        .hasSize(1);
   }
 
   @Test
