@@ -81,6 +81,12 @@ public final class PeopleEngine {
     return new RecipientResolver(caseFile, assessment, review).notifiedBy(duty);
   }
 
+  /** Returns the agencies that own an action in a circulated plan, but have no one to notify. */
+  public static List<String> unreachableActionOwners(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, Step.Obligation duty) {
+    return new RecipientResolver(caseFile, assessment, review).unreachableActionOwners(duty);
+  }
+
   /**
    * Returns the names of the recipients that the service cannot notify: an external party, an
    * agency without a representative, or a vacant post.

@@ -52,25 +52,40 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
    * of its actions, whose agency may have sent no return.
    */
   public Set<PersonId> notifiedBy(Step.Obligation duty) {
-    boolean circulatesPlan =
-        duty.items().fills(StepItems.Makes.ACTIONS)
-            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
     return Stream.concat(
             duty.recipients().stream().flatMap(recipient -> people(recipient).stream()),
-            circulatesPlan ? actionOwners() : Stream.empty())
+            circulatedBy(duty)
+                .flatMap(this::ownersOf)
+                .filter(person -> !authority().isBusinessUnit(person)))
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  private Stream<PersonId> actionOwners() {
+  /** Returns the agencies that own an action in a circulated plan, but have no one to notify. */
+  public List<String> unreachableActionOwners(Step.Obligation duty) {
+    return circulatedBy(duty)
+        .filter(action -> ownersOf(action).findAny().isEmpty())
+        .flatMap(
+            action ->
+                caseFile.frameworkOf(review).stream()
+                    .map(version -> version.register().agencyName(action.agency())))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the actions in the plan that a duty sends to the agencies, if it sends one. */
+  private Stream<ActionStatus> circulatedBy(Step.Obligation duty) {
+    boolean circulatesPlan =
+        duty.items().fills(StepItems.Makes.ACTIONS)
+            && duty.recipients().stream().anyMatch(Owner.ByAgency.class::isInstance);
+    return circulatesPlan
+        ? whole.plan().ofReview(review.review()).actions().stream()
+            .filter(action -> action.state() != ActionStatus.State.GIVEN_UP)
+        : Stream.empty();
+  }
+
+  private Stream<PersonId> ownersOf(ActionStatus action) {
     ActionOwners owners = ActionOwners.of(caseFile, authority());
-    List<ActionStatus> actions = whole.plan().ofReview(review.review()).actions();
-    return peopleMatching(
-        person ->
-            !authority().isBusinessUnit(person)
-                && actions.stream()
-                    .anyMatch(
-                        action ->
-                            action.state().isOpen() && owners.isAssignedTo(person, action, false)));
+    return peopleMatching(person -> owners.isAssignedTo(person, action, false));
   }
 
   /** Returns the names of the recipients for which the service has no one to notify. */

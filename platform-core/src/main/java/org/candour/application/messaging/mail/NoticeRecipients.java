@@ -61,6 +61,7 @@ public record NoticeRecipients(
         to.add(PersonId.REFERRER);
       }
     }
+    others.addAll(PeopleEngine.unreachableActionOwners(caseFile, assessment, review, duty));
     return new NoticeRecipients(alreadyNotified, to, without, others.stream().distinct().toList());
   }
 
