@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.ReportSection;
@@ -122,6 +123,46 @@ class ReportPaperTest {
             "Decided by the Rapid Review Group",
             "was seriously harmed.",
             "1. Case details");
+  }
+
+  @Test
+  void gives_the_referrers_view_of_lasting_harm_but_starts_its_analysis_empty() {
+    Value yes = new Value.YesNo(true);
+    Value today = date(ReportingFixture.TODAY);
+    Map<String, Value> facts =
+        Map.ofEntries(
+            Map.entry("child-name", words("Ivy Quill")),
+            Map.entry("born", date(LocalDate.of(2020, 1, 15))),
+            Map.entry("incident-on", today),
+            Map.entry("council-aware", today),
+            Map.entry("panel-notified", yes),
+            Map.entry("panel-notified-on", today),
+            Map.entry("abuse", new Value.Choice("suspected")),
+            Map.entry("died", new Value.YesNo(false)),
+            Map.entry("seriously-harmed", yes),
+            Map.entry("place", new Value.Choice("our-area")),
+            Map.entry("normally-resident", yes),
+            Map.entry("looked-after", yes));
+    Map<String, Value> answers =
+        Map.of(
+            "national-reference",
+            words("NP-0001"),
+            "what-happened",
+            words("Ivy fell."),
+            "initial-assessment",
+            words("Consider the window locks."),
+            "long-term-impairment",
+            words("She may not walk again."));
+    var referral = new ReferralCommand.Refer("rapid-review", "county-council", facts, answers);
+    String reference = done(kent.casework.cases().refer(UNIT, referral, NOW)).reference();
+
+    assertThat(
+            text(kent.casework.reports().paper(UNIT, reference, REVIEW).orElseThrow().passages()))
+        .contains("She may not walk again.")
+        .doesNotContain("window locks");
+    assertThat(editor(reference, "analysis"))
+        .contains("</textarea>")
+        .doesNotContainPattern("[^>\\s]\\s*</textarea>");
   }
 
   @Test
