@@ -70,6 +70,7 @@ record SubjectDuties(
    */
   StepStatus apply(StepStatus status, boolean canReopen) {
     List<Round> rounds = rounds(status, canReopen);
+
     List<StepStatus> dated = new ArrayList<>();
     for (int number = 0; number < rounds.size(); number++) {
       Round round = rounds.get(number);
@@ -131,10 +132,18 @@ record SubjectDuties(
       next(given(status, notice), earlier, notice.sequence() + 1)
           .map(round -> asGiven(round, notice, earlier))
           .filter(round -> !round.subjects().isEmpty())
-          .ifPresent(rounds::add);
+          .ifPresent(
+              round -> {
+                rounds.addAll(givenBeforeDeaths(round, status));
+                rounds.add(round);
+              });
     }
     next(StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of()), records, NOW).stream()
-        .flatMap(owed -> settledByFacts(owed, status, last).stream())
+        .flatMap(
+            owed ->
+                Stream.concat(
+                    givenBeforeDeaths(owed, status).stream(),
+                    settledByFacts(owed, status, last).stream()))
         .filter(round -> canReopen || round.status().isDone())
         .forEach(rounds::add);
     return rounds;
@@ -280,6 +289,26 @@ record SubjectDuties(
     return rounds;
   }
 
+  /**
+   * Returns the further notices that were given as a date, for those in a round who then died. No
+   * entry records such a notice, and the next one replaces its date.
+   */
+  private List<Round> givenBeforeDeaths(Round round, StepStatus met) {
+    Step step = met.step();
+    List<Round> rounds = new ArrayList<>();
+    for (String subject : round.subjects()) {
+      LaterDeath death = round.deaths().get(subject);
+      if (death != null && isUncoveredBefore(step, death)) {
+        Facts joined = factsOf(subject, index.subjectSince(subject));
+        doneOn(step)
+            .filter(date -> isNewDate(date, death.before(), joined))
+            .flatMap(date -> death.before().of(date).moment())
+            .ifPresent(when -> rounds.add(new Round(met.metAt(when), List.of(subject), Map.of())));
+      }
+    }
+    return rounds;
+  }
+
   /** A date that was recorded together with a death shows that the death was known by then. */
   private boolean precedes(String date, Facts now, @Nullable LaterDeath death) {
     return death != null
@@ -346,15 +375,20 @@ record SubjectDuties(
   private boolean wasOwedBefore(Step step, LaterDeath death) {
     String subject = death.subject();
     Facts joined = factsOf(subject, index.subjectSince(subject));
-    return answer(step, death.before()) == Answer.YES
-        && records(step).stream()
-            .filter(notice -> notice.sequence() < death.sequence() || death.follows(notice))
-            .noneMatch(notice -> covers(notice, step, subject, death.sequence()))
+    return isUncoveredBefore(step, death)
         && doneOn(step).stream()
             .noneMatch(
                 date ->
                     isNewDate(date, death.before(), joined)
                         || precedes(date, factsOf(subject, NOW), death));
+  }
+
+  /** Whether a subject needed a notice while alive, and no entry had given one. */
+  private boolean isUncoveredBefore(Step step, LaterDeath death) {
+    return answer(step, death.before()) == Answer.YES
+        && records(step).stream()
+            .filter(notice -> notice.sequence() < death.sequence() || death.follows(notice))
+            .noneMatch(notice -> covers(notice, step, death.subject(), death.sequence()));
   }
 
   private static Instant soonest(List<StepDeadline> due) {
