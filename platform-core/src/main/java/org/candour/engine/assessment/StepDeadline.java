@@ -413,6 +413,27 @@ public record StepDeadline(
         met);
   }
 
+  /** Returns a copy with no date, for an agency that was asked only after the date had passed. */
+  StepDeadline withoutDateBeforeRequest() {
+    Basis undated =
+        new Basis(
+            Optional.empty(),
+            basis.opens(),
+            basis.openingWaived(),
+            anchorSequence(),
+            Optional.empty(),
+            basis.requested(),
+            basis.missed(),
+            basis.first(),
+            blackoutDays(),
+            List.of());
+    String why =
+        "The due date of "
+            + LondonTime.format(day().orElseThrow())
+            + " had passed before this agency was asked. It has no due date until it is given one.";
+    return new StepDeadline(requirement, party, undated, Optional.empty(), why, State.OPEN, met);
+  }
+
   private State verdict(EventTime when) {
     return when.start().isBefore(dueBefore.orElseThrow()) ? State.MET : State.MET_LATE;
   }

@@ -25,6 +25,7 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.time.BlackoutDays;
 import org.candour.domain.time.DeadlineCalculation;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.assessment.TimeLimitCalculator.CalculatedLimit;
@@ -310,6 +311,26 @@ record StepDeadlineBuilder(
   }
 
   private StepDeadline due(StepStatus status, Count count, OwedBy owedBy) {
+    StepDeadline counted = counted(status, count, owedBy);
+    return owedBy.agency().filter(agency -> wasAskedAfter(counted, status, agency)).isPresent()
+        ? counted.withoutDateBeforeRequest()
+        : counted;
+  }
+
+  /** Whether a return's date had passed before its agency was first asked for it. */
+  private boolean wasAskedAfter(StepDeadline due, StepStatus status, String agency) {
+    if (due.state() != StepDeadline.State.OVERDUE || !type.asksForReturn(status.step())) {
+      return false;
+    }
+    // A step that is reopened asks again, which does not excuse an agency that was already late.
+    Optional<EventTime> asked =
+        review.reopenedAt(status.step().id()) > 0
+            ? review.naming(agency).map(KnownEntry::happened).findFirst()
+            : requests.of(status, agency).map(TimeLimitCalculator.Anchored::when);
+    return asked.filter(when -> !when.start().isBefore(due.dueBefore().orElseThrow())).isPresent();
+  }
+
+  private StepDeadline counted(StepStatus status, Count count, OwedBy owedBy) {
     TimeLimit limit = count.limit();
     CalculatedLimit calculated = count.calculated();
     // No date binds an agency that has yet to be asked.

@@ -8,17 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.exceptions.ExceptionLine;
 import org.candour.config.PolicyFixtures;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.cases.DeathEntries;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.ExceptionItem.Detail;
@@ -27,6 +33,8 @@ import org.candour.engine.summary.ReviewExceptions;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A review's exceptions")
 class ExceptionsTest {
@@ -224,9 +232,102 @@ class ExceptionsTest {
   void a_return_that_was_requested_after_its_date_is_not_late() {
     notified().on("2026-03-17").does(driver.agencies("hospital"));
     assertThat(items(driver)).isEmpty();
+    assertThat(returnOf("hospital").status()).isEqualTo(AgencyReturn.Status.OUTSTANDING);
+    assertThat(returnOf("hospital").deadline().orElseThrow().message())
+        .contains("16 March 2026", "had passed before this agency was asked");
 
     returned("2026-03-19");
     assertThat(items(driver)).isEmpty();
+  }
+
+  @Test
+  void a_late_request_excuses_no_other_agency_and_no_date_that_is_given_afterwards() {
+    notified().on("2026-03-16").does(driver.agencies("police"));
+    driver.on("2026-03-17").does(driver.agencies("hospital"));
+    assertThat(returnOf("police").status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
+    assertThat(returnOf("hospital").dueDate()).isEmpty();
+
+    give("2026-03-18", "2026-03-20");
+    assertThat(returnOf("hospital").status()).isEqualTo(AgencyReturn.Status.OUTSTANDING);
+
+    driver.on("2026-03-23");
+    assertThat(returnOf("hospital").status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
+    assertThat(items(driver)).hasSize(2);
+  }
+
+  private AgencyReturn returnOf(String agency) {
+    return AgencyReturn.find(driver.assessment(), CaseDriver.REVIEW, "returns", agency)
+        .orElseThrow();
+  }
+
+  /** The first child's notice is on time. The sibling's, due on 17 March, is given on the 20th. */
+  @ParameterizedTest(name = "given as a date: {0}")
+  @ValueSource(booleans = {false, true})
+  void a_siblings_late_notice_outlasts_their_death_and_the_notice_of_it(boolean asDate) {
+    Framework policy =
+        PolicyFixtures.parse(
+            POLICY
+                .replace(
+                    "\nreviews:",
+                    """
+
+                    facts:
+                      aware-on: { name: Known on, takes: date, personal: no }
+                      notified-on: { name: Notified on, takes: date, personal: no }
+                      died: { name: Died, takes: yes or no, means: whether the subject died }
+                    reviews:""")
+                .replace(
+                    "referral: { rule: NS-01",
+                    "referral: { rule: NS-01, facts: [aware-on, notified-on, died]")
+                .replace(
+                    "remind, within: 1 week, of: referral",
+                    "remind, tells: [manager], done by referral: yes, done on: notified-on, within: 1 week, of: aware-on"));
+    Value referred = CaseDriver.day("2026-03-02");
+    CaseDriver family =
+        CaseDriver.of(policy)
+            .post("manager")
+            .by("manager")
+            .refers(
+                "local", "police", Map.of("aware-on", referred, "notified-on", referred), Map.of());
+    String sibling = "relative-1";
+    family
+        .on("2026-03-10")
+        .does(
+            new FamilyEvent.RelativeAdded(sibling, Map.of("name", CaseDriver.text("Mara Reed"))),
+            new FamilyEvent.SubjectRecorded(
+                sibling, Map.of("aware-on", CaseDriver.day("2026-03-10"))));
+    Consumer<String> notifies =
+        day ->
+            family
+                .on(day)
+                .does(
+                    asDate
+                        ? new FamilyEvent.SubjectRecorded(
+                            sibling, Map.of("notified-on", CaseDriver.day(day)))
+                        : family.done("notify"));
+    notifies.accept("2026-03-20");
+    List<ExceptionItem.Timing> late = missedLimits(family);
+    assertThat(late).singleElement().matches(timing -> timing.due().getDayOfMonth() == 17);
+
+    family
+        .on("2026-03-24")
+        .does(
+            new DeathEntries(policy, family.assessment(), family.journal())
+                .record(sibling, Optional.empty(), Optional.empty())
+                .toArray(JournalEvent[]::new));
+    assertThat(family.step("notify").isDone()).isFalse();
+    assertThat(missedLimits(family)).isEqualTo(late);
+
+    notifies.accept("2026-03-25");
+    assertThat(family.step("notify").isDone()).isTrue();
+    assertThat(missedLimits(family)).isEqualTo(late);
+  }
+
+  private static List<ExceptionItem.Timing> missedLimits(CaseDriver driver) {
+    return items(driver).stream()
+        .filter(item -> item.detail() == Detail.NATIONAL_LIMIT_MISSED)
+        .flatMap(item -> item.timing().stream())
+        .toList();
   }
 
   /** The hospital is named, and its request recorded, on the day after returns were due. */
