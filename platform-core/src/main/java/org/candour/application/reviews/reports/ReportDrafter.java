@@ -277,9 +277,9 @@ record ReportDrafter(
     return rows;
   }
 
-  /** Signed reports give a further subject's due date bare, and must not change. */
-  private static String birth(FamilyMember subject) {
-    String due = subject.isSubject() && subject.isUnborn() ? "Due " : "";
+  /** Reports that were signed in an earlier layout give a due date bare, and must not change. */
+  private String birth(FamilyMember subject) {
+    String due = datesStatements && subject.isUnborn() ? "Due " : "";
     return subject.born().map(day -> due + day.displayText()).orElse(NOT_RECORDED);
   }
 
