@@ -37,7 +37,6 @@ import org.candour.application.common.request.ProtectionRecorder;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meanings;
@@ -230,7 +229,7 @@ public record CaseCommandHandler(CommandContext context) {
    * reference.
    */
   public UpdatedCase refer(ReferralCommand.Refer refer) {
-    String id = Ids.next(context.now());
+    String id = context.data().newCaseId(context.now());
     List<JournalEntry> accepted =
         CommandContext.requireAccepted(
             Engine.validate(

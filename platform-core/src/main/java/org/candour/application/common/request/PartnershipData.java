@@ -290,6 +290,11 @@ public final class PartnershipData {
     cases.erased(subject);
   }
 
+  /** Returns an id for a case that is opened now. */
+  public String newCaseId(Instant now) {
+    return referenceDataCache.newCaseId(now);
+  }
+
   /** Finds a case by its exact reference or by a loosely typed form of it. */
   public Optional<CaseRow> caseOf(String reference) {
     return tx.cases()

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.cdi.SingletonBean;
@@ -54,10 +55,24 @@ public class ReferenceDataCache {
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
   private final IdentifierCache identifiers = new IdentifierCache();
   private final PolicyTextService texts;
+  private final UnaryOperator<Instant> listedAt;
+
   private final PublishedFrameworks frameworks;
 
   @Inject
   public ReferenceDataCache(PolicyTextService texts) {
+    this(texts, UnaryOperator.identity());
+  }
+
+  /**
+   * Creates one for a writer that opens cases out of their order in time, as the demo's does.
+   *
+   * @param listedAt gives the time in the id of a case that is opened at a time. Lists are in order
+   *     of id, and no entry takes its time from one
+   */
+  public ReferenceDataCache(PolicyTextService texts, UnaryOperator<Instant> listedAt) {
+    this.listedAt = listedAt;
+
     this.texts = texts;
     this.frameworks = new PublishedFrameworks(texts);
   }
@@ -218,6 +233,10 @@ public class ReferenceDataCache {
   /** Returns the parser for published texts and drafts. */
   public PolicyTextService texts() {
     return texts;
+  }
+
+  String newCaseId(Instant now) {
+    return Ids.next(listedAt.apply(now));
   }
 
   SharedJournalCache sharedJournals() {
