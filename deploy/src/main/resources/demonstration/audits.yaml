@@ -4,6 +4,7 @@
   partnership: dudley
   lines:
     - by: malik-rowe
+      when: T-10 10:20
       matter: multi-agency-audit
       answers:
         title: Neglect of teenagers
@@ -17,6 +18,7 @@
     - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [icb, education, west-midlands-police] }
     - { by: angela-dunn, do: do-step, review: review-1, step: sent }
     - by: peter-lowe
+      when: T-4 13:15
       do: send-audit-form
       agency: education
       subject: subject-1
@@ -42,6 +44,7 @@
         - { question: overall, answer: Requires improvement, evidence: "The pattern was seen late." }
     - { by: peter-lowe, do: send-audit-form, agency: education, subject: subject-3, restUnavailable: true }
     - by: farah-aziz
+      when: T-3 15:40
       do: send-audit-form
       agency: icb
       subject: subject-1
@@ -53,17 +56,19 @@
         - { question: impact, answer: "His dental treatment is complete." }
         - { question: contacts, answer: "5" }
         - { question: overall, answer: Good }
-    - { by: jo-stanton, do: raise-audit-concern, agency: west-midlands-police, subject: subject-2, text: "Two missing episodes last month do not appear in the child protection plan.", sharedWith: Duty social worker, sharedOn: T-0 }
+    - { by: jo-stanton, do: raise-audit-concern, agency: west-midlands-police, subject: subject-2, text: "Two missing episodes last month were not reported by Brackenfield Support (fictional), and do not appear in the child protection plan.", sharedWith: Duty social worker, sharedOn: T-0, when: T+0 }
 
 - what: a Section 11 audit with one self-assessment moderated
   partnership: mk-together
   lines:
     - by: grace-adeyemi
+      when: T-14 09:45
       matter: section-11-audit
       answers: { title: Section 11 self-assessment, audit-standards: Grade your organisation against each standard and give your evidence., assessments-due: T+30 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [icb, tvp, mkcc] }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: sent }
     - by: dev-sandhu
+      when: T-6 14:30
       do: send-audit-form
       agency: icb
       answers:
@@ -77,6 +82,7 @@
         - { question: information, answer: Mostly met, evidence: "Guidance is in the staff handbook." }
         - { question: trained, answer: "91" }
     - by: leon-baptiste
+      when: T-5 11:10
       do: send-audit-form
       agency: tvp
       answers:
@@ -90,6 +96,7 @@
         - { question: information, answer: Fully met, evidence: "Guidance is in the staff handbook." }
         - { question: trained, answer: "94" }
     - by: grace-adeyemi
+      when: T-2 15:50
       do: moderate-audit-form
       agency: icb
       answers:

@@ -2,24 +2,29 @@
 # action plan, and imports them.
 #
 # Four of these partnerships are real, so they share one unremarkable record. Poor performance belongs only to an invented
-# one. A record gives percentages. Outcomes are taken in turn, and the first is used if a review could not have ended yet.
+# one. Their few late or ineffective actions go to the invented body named in "failings".
+# A record gives percentages. Outcomes are taken in turn, and the first is used if a review could not have ended yet.
 
 partnerships:
   - partnership: mk-together
+    failings: Harbourlight Care (fictional)
     record: &unremarkable { late decisions: 0, extra months: 0, late actions: 8, undone actions: 0, unchanged: 12 }
     reviews:
       - { type: child-rapid-review, prefix: CRR, about: children, count: 18, outcomes: [nfa, cle, lcspr, learning-complete, cle, lcspr] }
       - { type: adult-rapid-review, prefix: ARR, about: adults, count: 12, outcomes: [nfa, sar, cle, sar] }
   - partnership: kent
+    failings: Saltmarsh Care (fictional)
     record: *unremarkable
     reviews:
       - { type: rapid-review, prefix: RR, about: children, count: 30, outcomes: [none, lcspr, alternative, none, alternative, lcspr] }
   - partnership: dudley
+    failings: Brackenfield Support (fictional)
     record: *unremarkable
     reviews:
       - { type: child-rapid-review, prefix: RR, about: children, count: 18, outcomes: [none, cspr, alternative] }
       - { type: safeguarding-adult-review, prefix: SAR, about: adults, count: 10, outcomes: [no-review, sar, discretionary-sar] }
   - partnership: stockport
+    failings: Goytside Family Support (fictional)
     record: *unremarkable
     reviews:
       - { type: case-referral, prefix: LIP, about: children, count: 18, outcomes: [no-review, malr, scr, malr] }
@@ -51,7 +56,7 @@ lessons:
     theme: information-sharing
     findings:
       - Each agency held part of the picture, and no one shared information until after the incident.
-      - The police and the GP surgery both had concerns, but neither shared them with the social worker.
+      - Two of the provider's workers had concerns, but neither shared them with the social worker.
     recommendations:
       - Agencies should share information about a concern within one working day, without waiting for a meeting.
       - Agencies should agree how information about concerns is shared between the police, health and social care.

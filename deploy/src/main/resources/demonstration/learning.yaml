@@ -3,18 +3,18 @@
 mk-together:
   - what: a finding whose actions have been checked
     lines:
-      - { by: grace-adeyemi, case of: Edith Varley }
-      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "A person who lived alone was discharged from hospital before her care at home had restarted.", themes: [discharge, information-sharing], shared: true, addressedBy: [recommendation-1, recommendation-2, recommendation-3], basis: report, happened: T-194 10:00 }
-      - { by: grace-adeyemi, do: classify-recommendation, review: review-1, recommendation: recommendation-1, themes: [discharge] }
+      - { by: grace-adeyemi, case of: Edith Varley, when: T-189 10:30 }
+      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "A person who lived alone was discharged from hospital before her care at home had restarted.", themes: [discharge, information-sharing], shared: true, addressedBy: [recommendation-1, recommendation-2, recommendation-3], happened: T-189 10:30 }
+      - { by: grace-adeyemi, do: classify-recommendation, review: review-1, recommendation: recommendation-1, themes: [discharge], when: T-189 11:00 }
   - what: the findings of a published review
     lines:
-      - { by: grace-adeyemi, case of: Maureen Oakes }
-      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "When care at home ended, no agency checked how the person was managing alone.", themes: [self-neglect, coordination], shared: true, basis: report, happened: T-40 10:00 }
-      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "The district nurse kept visiting after other services had been refused.", themes: [engagement], goodPractice: true, shared: true, basis: report, happened: T-40 10:00 }
+      - { by: grace-adeyemi, case of: Maureen Oakes, when: T-40 10:00 }
+      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "When care at home ended, the care agency did not check how the person was managing alone.", themes: [self-neglect, coordination], shared: true, happened: T-40 10:00 }
+      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "The district nurse kept visiting after other services had been refused.", themes: [engagement], goodPractice: true, shared: true, happened: T-40 10:00 }
   - what: a repeated finding
     lines:
-      - { by: grace-adeyemi, case of: Dennis Harcourt }
-      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "A person was discharged from hospital twice without a plan for care at home.", themes: [discharge, whole-family], repeated: true, basis: report, happened: T-20 10:00 }
+      - { by: grace-adeyemi, case of: Dennis Harcourt, when: T-20 10:00 }
+      - { by: grace-adeyemi, do: record-finding, review: review-1, text: "A person was discharged from hospital twice without a plan for care at home.", themes: [discharge, whole-family], repeated: true, happened: T-20 10:00 }
   - what: a bulletin that some agencies have shared
     lines:
       - { by: grace-adeyemi, matter: partnership-bulletin, answers: { title: Safe discharge from hospital } }
@@ -33,12 +33,12 @@ mk-together:
 dudley:
   - what: findings on self-neglect
     lines:
-      - { by: angela-dunn, case of: Doreen Ashcroft }
-      - { by: angela-dunn, do: record-finding, review: review-1, text: "Refusals of care were accepted without assessing mental capacity.", themes: [self-neglect, mental-capacity], shared: true, basis: report, happened: T-15 10:00 }
+      - { by: angela-dunn, case of: Doreen Ashcroft, when: T-15 10:00 }
+      - { by: angela-dunn, do: record-finding, review: review-1, text: "Refusals of care were accepted without assessing mental capacity.", themes: [self-neglect, mental-capacity], shared: true, happened: T-15 10:00 }
   - what: a learning event that agencies are answering
     lines:
-      - { by: angela-dunn, case of: Kenneth Bolam }
-      - { by: angela-dunn, do: record-finding, review: review-1, text: "Mental capacity was assumed each time help with the home was refused.", themes: [self-neglect, mental-capacity], repeated: true, shared: true, basis: report, happened: T-10 10:00 }
+      - { by: angela-dunn, case of: Kenneth Bolam, when: T-10 10:00 }
+      - { by: angela-dunn, do: record-finding, review: review-1, text: "Mental capacity was assumed each time help with the home was refused.", themes: [self-neglect, mental-capacity], repeated: true, shared: true, happened: T-10 10:00 }
       - { by: angela-dunn, do: arrange-learning-event, review: review-1, title: Working with adults who refuse help, venue: "Room 2, 2 Example Street", startsAt: T+15 10:00, agencies: [dudley-council, icb, west-midlands-police, education, housing] }
       - { by: angela-dunn, do: name-attendee, agency: dudley-council, name: Simon Ledger, role: manager }
       - { by: angela-dunn, do: name-attendee, agency: icb, name: Bina Kapoor, role: lead-practitioner }
@@ -75,11 +75,11 @@ dudley:
 kent:
   - what: a finding of a rapid review
     lines:
-      - { by: diane-whitlock, case of: Marcus Adair }
-      - { by: diane-whitlock, do: record-finding, review: review-1, text: "Known risks outside the home were not passed on when a placement changed.", themes: [transitions, harm-outside-the-home, information-sharing], repeated: true, basis: report, happened: T-6 10:00 }
+      - { by: diane-whitlock, case of: Marcus Adair, when: T-6 10:00 }
+      - { by: diane-whitlock, do: record-finding, review: review-1, text: "Known risks outside the home were not passed on when a placement changed.", themes: [transitions, harm-outside-the-home, information-sharing], repeated: true, happened: T-6 10:00 }
 
 stockport:
   - what: good practice
     lines:
-      - { by: fiona-grant, case of: Jordan Fairley }
-      - { by: fiona-grant, do: record-finding, review: review-1, text: "A school attendance officer noticed a change in behaviour and asked why.", themes: [professional-curiosity], goodPractice: true, basis: report, happened: T-3 10:00 }
+      - { by: fiona-grant, case of: Jordan Fairley, when: T-3 10:00 }
+      - { by: fiona-grant, do: record-finding, review: review-1, text: "A school attendance officer noticed a change in behaviour and asked why.", themes: [professional-curiosity], goodPractice: true, happened: T-3 10:00 }

@@ -2,13 +2,15 @@
 # questions that an appointment asks. Organisations get the ids org-1, org-2 and so on, in this order. A person with
 # no post or seat is a contact for their agency or organisation. A person with no agency is a reviewer, who gets their
 # role when a case script appoints them. The first page describes both kinds by "listed as" until they are seeded.
-# The partnerships are seeded in this order.
+# The partnerships are seeded in this order. Only an organisation marked "(fictional)" may be late or criticised in a script.
 
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
   organisations:
     - { agency: education, name: Tansy Park Academy }
     - { agency: general-practice, name: Willow Bridge Surgery }
+    - { agency: voluntary-sector, name: Harbourlight Care (fictional) }
+    - { agency: childrens-homes, name: Fernhill Fostering (fictional) }
   people:
     - { id: grace-adeyemi, name: Grace Adeyemi, agency: mkcc, posts: [mk-together-team] }
     - { id: martin-ellery, name: Martin Ellery, agency: mkcc, posts: [mk-together-team] }
@@ -43,7 +45,8 @@
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"
   organisations:
-    - { agency: education, name: Furnace Hill Primary School }
+    - { agency: education, name: Furnace Hill Primary School (fictional) }
+    - { agency: voluntary-sector, name: Brackenfield Support (fictional) }
   people:
     - { id: angela-dunn, name: Angela Dunn, agency: dudley-council, posts: [business-manager] }
     - { id: sunita-bains, name: Sunita Bains, agency: dudley-council, posts: [business-manager] }
@@ -63,6 +66,8 @@
 
 - partnership: stockport
   address: "Safeguarding Children Unit\n3 Example Square\nStockport"
+  organisations:
+    - { agency: voluntary-sector, name: Goytside Family Support (fictional) }
   people:
     - { id: fiona-grant, name: Fiona Grant, agency: safeguarding-children-unit, posts: [head-of-safeguarding], seats: [learning-and-improvement-panel/safeguarding-unit] }
     - { id: ben-yardley, name: Ben Yardley, agency: safeguarding-children-unit, posts: [board-administrator] }
@@ -77,7 +82,8 @@
   address: "Partnership Team\n4 Example Road\nMaidstone"
   organisations:
     - { agency: education, name: Hopfield Primary School }
-    - { agency: general-practice, name: Oast Lane Surgery }
+    - { agency: general-practice, name: Oast Lane Surgery (fictional) }
+    - { agency: community-health, name: Saltmarsh Care (fictional) }
   people:
     - { id: diane-whitlock, name: Diane Whitlock, agency: county-council, posts: [partnership-manager] }
     - { id: colm-rafferty, name: Colm Rafferty, agency: county-council, posts: [partnership-manager] }

@@ -30,11 +30,10 @@ records:
   mk-together:
     - what: last year's contributions
       lines:
-        - { by: grace-adeyemi, matter: agency-contributions, answers: { title: Last year’s contributions (fictional), financial-year: $last-year }, basis: report, happened: T-45 }
-        - { by: grace-adeyemi, attach: Statement of contributions.pdf, review: review-1, step: contributions-proposed, document: contributions-statement, says: [A fictional statement.] }
+        - { by: grace-adeyemi, matter: agency-contributions, answers: { title: Last year’s contributions (fictional), financial-year: $last-year }, happened: T-45 }
+        - { by: grace-adeyemi, attach: Statement of contributions.pdf, review: review-1, step: contributions-proposed, document: contributions-statement, says: [A fictional statement.], when: T-44 }
         - by: grace-adeyemi
           do: do-step
-          basis: report
           happened: T-44
           review: review-1
           step: contributions-proposed
@@ -43,15 +42,15 @@ records:
               - { contributor: The council, contribution: "172000" }
               - { contributor: The integrated care board, contribution: "96000" }
               - { contributor: The police, contribution: "48000" }
-        - { by: grace-adeyemi, call: mktsp, as: board, startsAt: T-40 09:00, mode: in-room, basis: report, happened: T-41 08:00 }
-        - { by: grace-adeyemi, at: board, do: list-item, reference: $case, review: review-1, step: contributions-agreed, basis: report, happened: T-41 08:05 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: take-chair, person: helen-marsh, basis: report, happened: T-40 09:00 }
-        - { by: grace-adeyemi, at: board, do: decide-item, item: $item, option: agreed, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-40 10:00 }
+        - { by: grace-adeyemi, call: mktsp, as: board, startsAt: T-40 09:00, mode: in-room, basis: report, happened: T-41 09:10, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: list-item, reference: $case, review: review-1, step: contributions-agreed, basis: report, happened: T-41 09:15, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: take-chair, person: helen-marsh, basis: report, happened: T-40 09:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, at: board, do: decide-item, item: $item, option: agreed, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-40 10:00, when: T-40 14:00 }
 
 texts:
   foreword: |

@@ -1,11 +1,12 @@
 # Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
+# A line is stamped at its "happened" or "when", or else just after the line before. With "basis: report", it is recorded for someone else.
+
 
 - what: a referral that waits for the next panel
   lines:
     - by: fiona-grant
       refer: case-referral
       agency: education-service
-      basis: report
       happened: T-14 10:00
       facts:
         born: P11Y9M29D
@@ -33,7 +34,7 @@
         summary: Help reached the family before harm was done.
         present-safety: Oliver is at home, with an early help plan.
         parallel-proceedings: None is known.
-    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-9 12:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, happened: T-9 12:00 }
     - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T+8 14:00, mode: in-room }
     - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision }
 
@@ -42,7 +43,6 @@
     - by: fiona-grant
       refer: case-referral
       agency: health-services
-      basis: report
       happened: T-38 09:30
       facts:
         born: P1Y4M7D
@@ -54,7 +54,7 @@
         - details: { name: Piotr Kowal, relationship: father, born: P31Y11M, household: true }
         - details: { name: Zofia Kowal, relationship: sister, born: P5Y1M23D, household: true }
       answers:
-        reason: Amelia died of her injuries. Two agencies had raised concerns about bruising.
+        reason: Amelia died of her injuries. Staff at Goytside Family Support (fictional) had twice seen bruising, and did not refer it.
         safeguarding-lead: Named doctor
         lead-view: The criteria are likely to be met.
         significant-learning: How bruising in a child who cannot walk is followed up.
@@ -70,39 +70,40 @@
         summary: Amelia died in hospital two days after admission.
         present-safety: No child remains in the household.
         parallel-proceedings: A police investigation is under way. The inquest is adjourned.
-    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-36 12:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports-asked, basis: report, happened: T-36 12:30 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, happened: T-36 12:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports-asked, happened: T-36 12:30 }
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [childrens-social-care, police-service, health-services] }
     - { by: fiona-grant, do: take-part, agency: childrens-social-care, person: paul-ashdown, contact: true }
     - { by: fiona-grant, do: take-part, agency: police-service, person: alan-dixon, contact: true }
     - { by: fiona-grant, do: take-part, agency: health-services, person: lucy-hartley, contact: true }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: childrens-social-care, answer: report, basis: report, happened: T-27 16:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: health-services, answer: report, basis: report, happened: T-25 16:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: agency-reports, agency: police-service, answer: report, basis: report, happened: T-24 16:00 }
-    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-18 10:00, mode: in-room, basis: report, happened: T-35 09:00 }
-    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, basis: report, happened: T-35 09:10 }
-    - { by: ben-yardley, at: panel, do: arrive, person: paul-ashdown, as: member, mode: in-room, seat: social-care, basis: report, happened: T-18 10:00 }
-    - { by: ben-yardley, at: panel, do: take-chair, person: paul-ashdown, basis: report, happened: T-18 10:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, basis: report, happened: T-18 10:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: in-room, seat: police, basis: report, happened: T-18 10:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: lucy-hartley, as: member, mode: in-room, seat: health, basis: report, happened: T-18 10:05 }
+    - { by: paul-ashdown, attach: Social care report.docx, review: review-1, step: agency-reports, agency: childrens-social-care, says: ["The family was not known to us before Amelia was admitted."], when: T-27 16:00 }
+    - { by: paul-ashdown, do: do-step, review: review-1, step: agency-reports, agency: childrens-social-care, answer: report, happened: T-27 16:00 }
+    - { by: lucy-hartley, attach: Health report.docx, review: review-1, step: agency-reports, agency: health-services, says: ["A health visitor saw Amelia at each routine visit. The hospital referred her on the night that she was admitted."], when: T-25 16:00 }
+    - { by: lucy-hartley, do: do-step, review: review-1, step: agency-reports, agency: health-services, answer: report, happened: T-25 16:00 }
+    - { by: alan-dixon, attach: Police report.docx, review: review-1, step: agency-reports, agency: police-service, says: ["We had no contact with the family before the hospital rang us."], when: T-24 16:00 }
+    - { by: alan-dixon, do: do-step, review: review-1, step: agency-reports, agency: police-service, answer: report, happened: T-24 16:00 }
+    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-18 10:00, mode: in-room, happened: T-35 09:00 }
+    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, happened: T-35 09:10 }
+    - { by: ben-yardley, at: panel, do: arrive, person: paul-ashdown, as: member, mode: in-room, seat: social-care, happened: T-18 10:00 }
+    - { by: ben-yardley, at: panel, do: take-chair, person: paul-ashdown, happened: T-18 10:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, happened: T-18 10:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: in-room, seat: police, happened: T-18 10:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: lucy-hartley, as: member, mode: in-room, seat: health, happened: T-18 10:05 }
     - by: ben-yardley
       at: panel
       do: decide-item
       item: $item
       option: scr-consideration
-      basis: report
       happened: T-18 11:45
       answers:
         reasons: Amelia died, abuse is suspected, and there is concern about how agencies worked together.
-    - { by: paul-ashdown, do: decide, review: review-1, step: service-director-recommendation, option: scr-required, answers: { reasons: "The criteria are met, and no other review would reach the learning." } }
+    - { by: paul-ashdown, do: decide, review: review-1, step: service-director-recommendation, option: scr-required, answers: { reasons: "The criteria are met, and no other review would reach the learning." }, when: T-2 14:15 }
 
 - what: a Multi-Agency Learning Review that gathers its chronologies
   lines:
     - by: fiona-grant
       refer: case-referral
       agency: police-service
-      basis: report
       happened: T-60 14:00
       facts:
         born: P16Y21D
@@ -128,22 +129,21 @@
         summary: Jordan was found unharmed after being missing for two days.
         present-safety: Jordan is at home, with a safety plan.
         parallel-proceedings: The police are investigating the adult whom he met.
-    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, basis: report, happened: T-55 12:00 }
-    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-46 14:00, mode: in-room, basis: report, happened: T-56 09:00 }
-    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, basis: report, happened: T-56 09:10 }
-    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, basis: report, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: take-chair, person: fiona-grant, basis: report, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: sadia-rahman, as: member, mode: in-room, seat: education, basis: report, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: remote, seat: police, basis: report, happened: T-46 14:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, happened: T-55 12:00 }
+    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-46 14:00, mode: in-room, happened: T-56 09:00 }
+    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, happened: T-56 09:10 }
+    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, happened: T-46 14:00 }
+    - { by: ben-yardley, at: panel, do: take-chair, person: fiona-grant, happened: T-46 14:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: sadia-rahman, as: member, mode: in-room, seat: education, happened: T-46 14:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: remote, seat: police, happened: T-46 14:00 }
     - by: ben-yardley
       at: panel
       do: decide-item
       item: $item
       option: malr
-      basis: report
       happened: T-46 15:20
       answers:
-        reasons: Three agencies could have shared what they knew, and there is new learning about weekend handover. The call handler did well to keep Jordan talking.
+        reasons: Goytside Family Support (fictional) could have shared what it knew, and there is new learning about weekend handover. The call handler did well to keep Jordan talking.
         review-chair: Head of youth offending service
         issues: Handover, online harm, and what families are told.
         terms-of-reference: The six months before the incident.
@@ -154,20 +154,19 @@
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [police-service, education-service, youth-offending] }
     - { by: fiona-grant, do: take-part, agency: police-service, person: alan-dixon, contact: true }
     - { by: fiona-grant, do: take-part, agency: education-service, person: sadia-rahman, contact: true }
-    - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, basis: report, happened: T-38 10:00, answers: { chronologies-by: T+3 } }
+    - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, happened: T-38 10:00, answers: { chronologies-by: T+3 } }
     - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: childrens-social-care, answer: not-involved, basis: report, happened: T-37 11:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: safeguarding-children-unit, answer: not-involved, basis: report, happened: T-37 11:10 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: safeguarding-children-unit, answer: not-involved, happened: T-37 11:10 }
     - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: health-services, answer: not-involved, basis: report, happened: T-37 11:30 }
     - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: probation, answer: not-involved, basis: report, happened: T-37 14:00 }
     - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: housing, answer: not-involved, basis: report, happened: T-37 14:20 }
     - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-37 15:00 }
-    - by: fiona-grant
+    - by: alan-dixon
       do: do-step
       review: review-1
       step: chronologies
       agency: police-service
       answer: chronology
-      basis: report
       happened: T-20 09:00
       answers:
         representative: Alan Dixon

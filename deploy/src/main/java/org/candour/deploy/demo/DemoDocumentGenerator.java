@@ -11,9 +11,11 @@ import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PackCommand;
+import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
@@ -36,13 +38,16 @@ public class DemoDocumentGenerator implements DemoDocuments {
   private final PackService packs;
 
   private final DemoReleases releases;
+  private final QuestionService questions;
 
   @Inject
   public DemoDocumentGenerator(
       AttachmentService attachments,
       PackService packs,
       PublicationService publications,
-      PublicPageService publicPage) {
+      PublicPageService publicPage,
+      QuestionService questions) {
+    this.questions = questions;
     this.attachments = attachments;
     this.packs = packs;
     this.releases = new DemoReleases(publications, publicPage);
@@ -68,6 +73,12 @@ public class DemoDocumentGenerator implements DemoDocuments {
   public void pack(TenantUser user, PackTarget.OfMeeting target) {
     DemoScriptRunner.requireSuccess(
         packs.send(user, target, new PackCommand.SendPack(Map.of()), CommandOptions.now()));
+  }
+
+  @Override
+  public void ask(TenantUser user, String reference, QuestionCommand.AskQuestion question) {
+    DemoScriptRunner.requireSuccess(
+        questions.execute(user, reference, question, CommandOptions.now()));
   }
 
   static byte[] generate(String name, List<List<String>> rows) throws IOException {

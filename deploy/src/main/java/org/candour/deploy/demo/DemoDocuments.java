@@ -3,6 +3,7 @@ package org.candour.deploy.demo;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackTarget;
 
@@ -19,6 +20,9 @@ public interface DemoDocuments {
 
   /** Sends a meeting's pack, whose pages are built in the background. */
   void pack(TenantUser user, PackTarget.OfMeeting target);
+
+  /** Asks agencies a question, to which they may reply with files. */
+  void ask(TenantUser user, String reference, QuestionCommand.AskQuestion question);
 
   /** Returns what publishes demo reviews, or empty if they are left unpublished. */
   default Optional<DemoReleases> releases() {

@@ -61,12 +61,15 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
       user.holds().forEach(role -> execute(manager, role.toCommand(since)));
     }
     DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
+    requireNone(seeder.playPast(partnership, manager(partnership).framework()));
     runScripts(partnership, fictional.path("cases"));
   }
 
   private void runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
-    List<String> refused =
-        seeder.runScripts(partnership, manager(partnership).framework(), scripts);
+    requireNone(seeder.runScripts(partnership, manager(partnership).framework(), scripts));
+  }
+
+  private static void requireNone(List<String> refused) {
 
     if (!refused.isEmpty()) {
       throw new IllegalStateException(String.join(" ", refused));

@@ -23,9 +23,11 @@ import org.candour.domain.framework.Framework;
 /** Writes a demo partnership's fictional history as the three tables that it would have kept. */
 final class DemoHistoryTables {
   private static final int MONTHS_TO_CHECK = 6;
+  private static final String UNCHANGED = "Unchanged";
 
   private final JsonNode data;
   private final JsonNode record;
+  private final String failings;
   private final Framework framework;
   private final LocalDate today;
   private final Random random;
@@ -66,6 +68,7 @@ final class DemoHistoryTables {
   DemoHistoryTables(JsonNode data, JsonNode own, Framework framework, LocalDate today) {
     this.data = data;
     this.record = own.path("record");
+    this.failings = own.path("failings").asText();
     this.framework = framework;
     this.today = today;
     this.random = new Random(own.path("partnership").asText().hashCode());
@@ -158,22 +161,27 @@ final class DemoHistoryTables {
     Optional<LocalDate> checked =
         done.map(day -> day.plusMonths(MONTHS_TO_CHECK)).filter(today::isAfter);
     String effect = randomEffect();
+    boolean failed = finished.isAfter(due) || (checked.isPresent() && effect.equals(UNCHANGED));
     plan.add(
         List.of(
             review.reference(),
             lesson.path("recommendations").get(wording).asText(),
             action.path("action").asText(),
-            framework.localAgencies().stream()
-                .filter(agency -> agency.tags().contains(action.path("agency").asText()))
-                .map(Agency::name)
-                .findFirst()
-                .orElseThrow(),
+            failed && !failings.isEmpty() ? failings : agencyTagged(action.path("agency").asText()),
             due.toString(),
             done.isPresent() ? "Completed" : "In progress",
             text(done),
             checked.isPresent() ? effect : "",
             text(checked),
             lesson.path("theme").asText()));
+  }
+
+  private String agencyTagged(String tag) {
+    return framework.localAgencies().stream()
+        .filter(agency -> agency.tags().contains(tag))
+        .map(Agency::name)
+        .findFirst()
+        .orElseThrow();
   }
 
   private int percent(String name) {
@@ -204,7 +212,7 @@ final class DemoHistoryTables {
 
   private String randomEffect() {
     if (chance(percent("unchanged"))) {
-      return "Unchanged";
+      return UNCHANGED;
     }
     return chance(12) ? "Too early" : "Improved";
   }

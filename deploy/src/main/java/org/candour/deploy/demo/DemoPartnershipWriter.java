@@ -4,9 +4,11 @@ import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.cases.referral.PublicReferralService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.TenantUser;
@@ -33,7 +35,7 @@ public class DemoPartnershipWriter {
   private final Config config;
   private final Store store;
   private final PolicyTextService texts;
-  private final InstantSource clock;
+  private final InstantSource present;
   private final FileStorageConfig files;
 
   @Inject
@@ -41,12 +43,12 @@ public class DemoPartnershipWriter {
       Config config,
       Store store,
       PolicyTextService texts,
-      InstantSource clock,
+      InstantSource present,
       FileStorageConfig files) {
     this.config = config;
     this.store = store;
     this.texts = texts;
-    this.clock = clock;
+    this.present = present;
     this.files = files;
   }
 
@@ -63,20 +65,26 @@ public class DemoPartnershipWriter {
       return List.of();
     }
     // not the service's own cache, which must never hold uncommitted data
-    ReferenceDataCache cache = new ReferenceDataCache(texts);
+    ReferenceDataCache cache = new ReferenceDataCache(texts, opened -> present.instant());
+    DemoClock clock = new DemoClock(present);
     Casework casework = new Casework(nested, cache, clock, files);
     AttachmentService attachments = new AttachmentService(nested, cache, clock, files);
+        // Recurring duties are counted from the day of opening. An earlier one would make them overdue.
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
-            nested, texts, clock, new InitialAppointmentService(nested, cache, clock));
+            nested, texts, present, new InitialAppointmentService(nested, cache, clock));
     DemoDocuments documents =
         new DemoDocumentGenerator(
             attachments,
             new PackService(nested, cache, clock, files, new PackWorkTrigger()),
             new PublicationService(nested, cache, clock, files),
-            new PublicPageService(nested, cache, clock, files));
-    DemoSeeder seeder = new DemoSeeder(config, provisioner, casework, documents, clock);
+            new PublicPageService(nested, cache, clock, files),
+            new QuestionService(nested, cache, clock, files));
+    DemoPast past = new DemoPast(partnership, clock);
+    DemoSeeder seeder =
+        new DemoSeeder(config, provisioner, casework, documents, clock, Optional.of(past));
 
+    past.begin();
     List<String> stoppedEarly = new ArrayList<>();
     boolean bundled = provisioner.bundled().contains(partnership);
     if (bundled) {

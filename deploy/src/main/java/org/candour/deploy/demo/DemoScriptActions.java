@@ -18,6 +18,7 @@ import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
@@ -32,8 +33,8 @@ import org.candour.domain.tenancy.PersonId;
 /**
  * Runs the demo script lines for day-to-day work on an existing case: {@code save} a draft return,
  * {@code attach} a file, write a private {@code note}, {@code report} on an action, write, send or
- * return a meeting's {@code minutes}, send a meeting {@code pack}, add a {@code shared note}, write
- * a {@code report section} and send the {@code report to} its chair.
+ * return a meeting's {@code minutes}, send a meeting {@code pack}, ask a {@code question}, add a
+ * {@code shared note}, write a {@code report section} and send the {@code report to} its chair.
  */
 record DemoScriptActions(Casework casework, DemoDocuments files, Framework framework) {
   private static final List<String> KINDS =
@@ -44,6 +45,7 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
           "report",
           "minutes",
           "pack",
+          "question",
           "shared note",
           "report section",
           "report to");
@@ -73,6 +75,8 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
       report(user, JsonRequest.of(line), in.reference());
     } else if (line.has("minutes")) {
       minutes(user, JsonRequest.of(line), in.meeting(line.path("minutes").asText()));
+    } else if (line.has("question")) {
+      ask(user, JsonRequest.of(line), in.reference());
     } else if (line.has("shared note")) {
       NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote(line.path("shared note").asText());
       DemoScriptRunner.requireSuccess(
@@ -88,6 +92,14 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     } else {
       files.pack(user, in.meeting(line.path("pack").asText()));
     }
+  }
+
+  private void ask(TenantUser user, JsonRequest json, String reference) {
+    QuestionCommand.AskQuestion question =
+        new QuestionCommand.AskQuestion(
+            json.texts("agencies"), json.narrative("question"), json.day("dueOn"));
+    json.validate();
+    files.ask(user, reference, question);
   }
 
   private void checkReport(TenantUser user, String reference, String review) {

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
 import java.time.Period;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.time.LondonTime;
@@ -23,6 +25,7 @@ import org.candour.domain.time.WorkingCalendar;
  */
 record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
+  private static final LocalTime MID_MORNING = LocalTime.of(10, 30);
   private static final Pattern PERIOD = Pattern.compile("P(\\d+[YMD])+");
 
   /** Returns the line with all relative dates and variables substituted. */
@@ -55,6 +58,18 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
       return ReportPeriod.containing(today, Month.APRIL, ReportPeriod.YEAR).previous().label();
     }
     return text.startsWith("$") ? named.getOrDefault(text, text) : text;
+  }
+
+  /** Returns a relative time, unless it is today or later. A day alone means mid-morning. */
+  Optional<Instant> pastTime(String text) {
+    Matcher relative = RELATIVE.matcher(text);
+    if (!relative.matches()) {
+      throw new IllegalStateException(text + " is not a time such as T-3 10:00");
+    }
+    LocalTime time = relative.group(2) == null ? MID_MORNING : LocalTime.parse(relative.group(2));
+    return Optional.of(workingDays(Integer.parseInt(relative.group(1))))
+        .filter(today::isAfter)
+        .map(day -> LondonTime.at(day, time));
   }
 
   private LocalDate workingDays(int count) {

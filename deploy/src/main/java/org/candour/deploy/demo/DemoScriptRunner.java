@@ -51,7 +51,8 @@ import org.candour.engine.commission.Commission;
  * case, {@code case of} finds an existing one by name, {@code matter} opens a matter, {@code call}
  * calls a meeting of a body under the alias {@code as}, and {@code at} names the meeting at which a
  * line happens. Later lines can refer to results as {@code $case} and {@code $item}. {@link
- * DemoScriptActions} handles the other kinds of line.
+ * DemoScriptActions} handles the other kinds of line. {@code when} dates a line for {@link
+ * DemoPast} alone, as {@code happened} does for a line that could also be reported afterwards.
  */
 final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Casework casework;
@@ -80,17 +81,37 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     this.actions = new DemoScriptActions(casework, documents, framework);
   }
 
-  /** Runs all lines. A refused line aborts the script with all its reasons. */
+  /**
+   * Runs all lines now, reporting as past events those that say when they happened. A refused line
+   * aborts the script with all its reasons.
+   */
   void run(JsonNode lines) {
     int number = 1;
     for (JsonNode line : lines) {
-      try {
-        run((ObjectNode) dates.resolve(line, variables));
-      } catch (RuntimeException e) {
-        throw new IllegalStateException(
-            partnership + ", line " + number + " of a case: " + errorMessage(e), e);
+      ObjectNode reported = line.deepCopy();
+      if (reported.has("happened")) {
+        reported.put("basis", "report");
       }
-      number++;
+      runNumbered(reported, number++);
+    }
+  }
+
+  /** Runs a line whose time the clock shows. It is a report only if its {@code basis} says so. */
+  void runOnTime(JsonNode line, int number) {
+    ObjectNode onTime = line.deepCopy();
+    if (!onTime.has("basis")) {
+      onTime.remove("happened");
+    }
+    runNumbered(onTime, number);
+  }
+
+  private void runNumbered(ObjectNode line, int number) {
+    line.remove("when");
+    try {
+      run((ObjectNode) dates.resolve(line, variables));
+    } catch (RuntimeException e) {
+      throw new IllegalStateException(
+          partnership + ", line " + number + " of a case: " + errorMessage(e), e);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
@@ -44,6 +45,7 @@ public class DemoSeeder {
   private final Casework casework;
   private final DemoDocuments documents;
   private final InstantSource clock;
+  private final Optional<DemoPast> past;
 
   @Inject
   public DemoSeeder(
@@ -52,6 +54,18 @@ public class DemoSeeder {
       Casework casework,
       DemoDocuments documents,
       InstantSource clock) {
+    this(config, provisioner, casework, documents, clock, Optional.empty());
+  }
+
+  /** Creates a seeder that plays a past. Without one, earlier events are reported as of now. */
+  DemoSeeder(
+      Config config,
+      PartnershipProvisioner provisioner,
+      Casework casework,
+      DemoDocuments documents,
+      InstantSource clock,
+      Optional<DemoPast> past) {
+    this.past = past;
     this.config = config;
     this.provisioner = provisioner;
     this.casework = casework;
@@ -88,9 +102,19 @@ public class DemoSeeder {
       return List.of();
     }
     addPeople(partnership);
-    List<String> stoppedEarly = runScripts(partnership);
+    List<String> stoppedEarly =
+        new ArrayList<>(playPast(partnership, provisioner.framework(partnership)));
+    stoppedEarly.addAll(runScripts(partnership));
+
     addContactDetails(partnership, holders(partnership));
     return stoppedEarly;
+  }
+
+  /** Plays the past, if there is one. Returns a reason for each script that stopped early. */
+  List<String> playPast(PartnershipId partnership, Framework framework) {
+    Function<DemoScriptDates, DemoScriptRunner> newRunner =
+        dates -> new DemoScriptRunner(casework, documents, partnership, framework, dates);
+    return past.map(scripts -> scripts.play(newRunner)).orElse(List.of());
   }
 
   void addPeople(PartnershipId partnership) {
@@ -234,6 +258,10 @@ public class DemoSeeder {
             LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
     List<String> endedEarly = new ArrayList<>();
     for (JsonNode invented : scripts) {
+      if (past.filter(earlier -> earlier.hasPlayed(invented)).isPresent()) {
+        continue;
+      }
+
       try {
         new DemoScriptRunner(casework, documents, partnership, framework, dates)
             .run(invented.path("lines"));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
@@ -43,7 +44,12 @@ public class DemoFixture extends TestNode implements AutoCloseable {
   private static @Nullable InstallationFixture original;
 
   final DemoDocuments documents =
-      new DemoDocumentGenerator(attachments, packs, publications, publicPage);
+      new DemoDocumentGenerator(
+          attachments,
+          packs,
+          publications,
+          publicPage,
+          new QuestionService(store, cache, clock, STORAGE));
   final DemoSeeder seeder = new DemoSeeder(null, provisioner, casework, documents, clock);
 
   /** Creates the services without seeding. */

@@ -9,6 +9,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.time.Duration;
+import java.util.Optional;
+import org.candour.application.common.command.TenantUser;
+import org.candour.deploy.fixture.Values;
+import org.candour.domain.time.AtInstant;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.deploy.fixture.Commands;
+import org.candour.application.common.command.Outcome;
+
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +61,28 @@ class DemoSeedingTest {
     }
   }
 
+    @Test
+  void cannot_backdate_an_entry_through_the_services_that_serve_requests() {
+    try (DemoFixture demo = DemoFixture.withPeople("kent")) {
+      TenantUser manager = Values.user("kent", "diane-whitlock");
+      String reference = demo.run(KENT, DemoFixture.scriptWith(KENT, "Isla Tremlett"));
+
+      assertThat(demo.view(manager, reference).history())
+          .anyMatch(entry -> entry.metadata().happened().start().isBefore(DemoFixture.START))
+          .allMatch(entry -> !entry.metadata().recorded().isBefore(DemoFixture.START));
+
+      var yesterday = new AtInstant(DemoFixture.START.minus(Duration.ofDays(1)));
+      var earlierAct =
+          new CommandOptions(EntryBasis.ACT, Optional.of(yesterday), Optional.empty(), Optional.empty(), Optional.empty());
+      assertThat(demo.casework.cases().execute(manager, reference, Commands.nameAgency("probation"), earlierAct))
+          .isInstanceOf(Outcome.Refused.class)
+          .asString()
+          .contains("You cannot enter an earlier time");
+    }
+  }
+
   @Tag("long")
+
   @Test
   void gives_the_same_people_and_cases_if_the_database_dies_midway() throws Exception {
     List<String> undisturbed;

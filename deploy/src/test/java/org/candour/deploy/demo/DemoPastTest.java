@@ -1,0 +1,250 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Values.user;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.QuestionService;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.lists.ListRows;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.fixture.TestNode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+@Tag("database")
+@Tag("long")
+@DisplayName("The past of a demo that is started before dawn, early in January")
+class DemoPastTest {
+  private static final Instant START = Instant.parse("2027-01-06T04:34:00Z");
+  private static final LocalDate TODAY = LondonTime.dayOf(START);
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
+  private static final TenantUser KENT = user("kent", "diane-whitlock");
+  static final List<TenantUser> REAL = List.of(MK, DUDLEY, KENT, user("stockport", "fiona-grant"));
+
+  @AutoClose
+  private static final DemoFixture demo = new DemoFixture(InstallationFixture.create(), START);
+
+  @BeforeAll
+  static void seed() {
+    DemoPartnershipWriter writer =
+        new DemoPartnershipWriter(
+            null, demo.store, InstallationFixture.TEXTS, demo.clock, TestNode.STORAGE);
+    assertThat(
+            DemoUser.partnerships(DemoUser.everyone()).stream()
+                .flatMap(partnership -> writer.write(partnership).stream()))
+        .isEmpty();
+  }
+
+  private static CaseView caseOf(TenantUser manager, String name) {
+    return demo.view(manager, demo.caseOf(manager, name));
+  }
+
+  private static List<ReviewSummary> reviews(TenantUser manager) {
+    return demo.read(manager, request -> new ReviewSummaryQuery(request).read()).reviews();
+  }
+
+  private static List<EntryMetadata> stamps(CaseView view) {
+    return view.history().stream().map(entry -> entry.metadata()).toList();
+  }
+
+  @Test
+  void stamps_a_case_in_office_hours_as_its_work_was_done() {
+    List<EntryMetadata> stamps = stamps(caseOf(MK, "Kayla Brennan"));
+
+    assertThat(stamps)
+        .hasSizeGreaterThan(30)
+        .allSatisfy(
+            stamp -> {
+              assertThat(stamp.basis()).isEqualTo(EntryBasis.ACT);
+              assertThat(stamp.recorded()).isBefore(START);
+              assertThat(LocalTime.ofInstant(stamp.recorded(), ZoneId.of("Europe/London")))
+                  .isBetween(LocalTime.of(8, 0), LocalTime.of(18, 0));
+            });
+  }
+
+  @ParameterizedTest
+  @FieldSource("REAL")
+  void records_each_entry_on_the_day_that_it_happened(TenantUser manager) {
+    assertThat(reviews(manager).stream().filter(review -> !review.imported()))
+        .allSatisfy(
+            review -> {
+              assertThat(review.reference()).contains("-" + review.received().getYear() + "-");
+              assertThat(stamps(demo.view(manager, review.reference())))
+                  .isSortedAccordingTo((a, b) -> a.recorded().compareTo(b.recorded()))
+                  .allMatch(
+                      stamp -> LondonTime.dayOf(stamp.recorded()).equals(stamp.happened().day()));
+            });
+  }
+
+  @Test
+  void lists_the_cases_in_the_order_of_their_scripts() {
+    List<String> references =
+        Stream.of(
+                "Dennis Harcourt",
+                "Maureen Oakes",
+                "Edith Varley",
+                "Isla Marchetti",
+                "Raymond Tolley",
+                "Kayla Brennan",
+                "Theo Ashworth")
+            .map(name -> demo.caseOf(MK, name))
+            .toList();
+
+    assertThat(demo.casework.lists().cases(MK, "", 1).rows())
+        .map(ListRows.CaseRow::reference)
+        .containsSubsequence(references);
+  }
+
+  @Test
+  void leaves_the_clock_of_the_service_alone_and_an_audit_trail_that_verifies() {
+    assertThat(demo.casework.now()).isBetween(START, START.plus(Duration.ofMinutes(5)));
+    assertThat(demo.installation.verify("", demo.installation.heads())).isZero();
+  }
+
+  @Test
+  void keeps_the_promises_of_the_first_page() {
+    DemoRolesTest.assertWorkIsWaiting(demo.casework, START);
+  }
+
+  /** Names whoever is shown as late, in breach, or with an action that changed nothing. */
+  private static List<String> failings(TenantUser manager) {
+    List<ReviewSummary> reviews = reviews(manager);
+    Stream<String> exceptions =
+        reviews.stream()
+            .flatMap(
+                review ->
+                    review.exceptions().items().stream()
+                        .map(
+                            item ->
+                                review.reference()
+                                    + " "
+                                    + item.step()
+                                    + " "
+                                    + item.detail()
+                                    + ": "
+                                    + nameOf(
+                                        manager,
+                                        StepDeadline.agencyOf(item.owner().code()).orElse(""))));
+    Stream<String> actions =
+        reviews.stream()
+            .flatMap(
+                review ->
+                    review.actions().stream()
+                        .filter(DemoPastTest::hasFailed)
+                        .map(
+                            action ->
+                                review.reference()
+                                    + " "
+                                    + action.id()
+                                    + ": "
+                                    + nameOf(manager, action.agency())));
+    Stream<String> overdue =
+        demo.casework.lists().work(manager, false, 1).due().rows().stream()
+            .filter(ListRows.WorkRow::overdue)
+            .map(row -> row.reference() + " " + row.stepName() + ": " + row.responsiblePartyName());
+    return Stream.of(exceptions, actions, overdue).flatMap(each -> each).toList();
+  }
+
+  private static String nameOf(TenantUser manager, String agency) {
+    return demo.caller(manager).framework().register().agencyName(agency);
+  }
+
+  private static boolean hasFailed(ActionSummary action) {
+    Optional<ImpactChecked.Result> result = action.effect().map(ActionSummary.Effect::result);
+    return action.isOverdue(TODAY)
+        || !action.onTime().orElse(true)
+        || result.equals(Optional.of(ImpactChecked.Result.UNCHANGED));
+  }
+
+  @ParameterizedTest
+  @FieldSource("REAL")
+  void shows_no_real_organisation_failing(TenantUser manager) {
+    assertThat(failings(manager)).filteredOn(failing -> !failing.contains("(fictional)")).isEmpty();
+  }
+
+  @Test
+  void still_shows_late_work_and_exceptions() {
+    assertThat(failings(KENT)).anyMatch(failing -> failing.contains("RETURN_NOT_SENT"));
+    assertThat(reviews(MK).stream().flatMap(review -> review.actions().stream()))
+        .anyMatch(action -> action.isOverdue(TODAY));
+    assertThat(failings(user("carrowby", "tobias-renwick")))
+        .anyMatch(failing -> failing.contains("FIRST_LIMIT_MISSED"));
+  }
+
+  @Test
+  void publishes_a_review_of_several_agencies_a_year_after_the_death() {
+    assertThat(reviews(MK))
+        .filteredOn(review -> !review.imported() && review.published().isPresent())
+        .isNotEmpty()
+        .allSatisfy(
+            review -> {
+              LocalDate died =
+                  demo.view(MK, review.reference())
+                      .family()
+                      .subjects()
+                      .get(0)
+                      .diedOn()
+                      .flatMap(Value::knownDay)
+                      .orElseThrow()
+                      .last();
+              assertThat(review.published().orElseThrow()).isAfter(died.plusYears(1));
+              assertThat(review.exceptions().timelyReturns()).hasSizeGreaterThan(2);
+            });
+  }
+
+  @Test
+  void gives_the_date_of_each_childs_death() {
+    assertThat(Stream.of(caseOf(DUDLEY, "Ruby Cartwright"), caseOf(KENT, "Sophie Lindqvist")))
+        .allSatisfy(view -> assertThat(view.family().subjects().get(0).diedOn()).isPresent());
+  }
+
+  @Test
+  void has_an_analysis_in_the_report_that_is_to_be_signed() {
+    TenantUser chair = user("dudley", "marie-lennox");
+    String reference = demo.caseOf(chair, "Maisie Dunmore");
+
+    assertThat(demo.casework.reports().view(chair, reference, "review-1").orElseThrow().toString())
+        .contains("no one saw the pattern");
+  }
+
+  @Test
+  void has_a_reviewer_at_work() {
+    TenantUser reviewer = user("dudley", "celia-norris");
+    String reference = demo.caseOf(DUDLEY, "Doreen Ashcroft");
+    var questions = new QuestionService(demo.store, demo.cache, demo.clock, TestNode.STORAGE);
+
+    assertThat(questions.view(reviewer, reference).orElseThrow().all()).hasSize(1);
+    assertThat(
+            demo.casework
+                .documents()
+                .view(reviewer, reference)
+                .flatMap(all -> all.find("review-1", "review-report"))
+                .orElseThrow()
+                .comments())
+        .isNotEmpty();
+  }
+}
