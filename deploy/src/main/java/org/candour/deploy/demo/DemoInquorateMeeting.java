@@ -58,12 +58,20 @@ record DemoInquorateMeeting(Casework casework, DemoSeeder seeder) {
 
   /** Refers a new case and starts its meeting. Returns the reason if the script stopped early. */
   List<String> start() {
-    long now = casework.now().getEpochSecond();
-    Instant started = Instant.ofEpochSecond(now - now % START_INTERVAL_SECONDS);
-    Map<String, String> values = Map.of("$child", nextChild(), "$started", started.toString());
+    return seeder.runScripts(CLERK.partnership(), scripts(nextChild(), casework.now()));
+  }
+
+  /** Returns the scripts for the first child, which are part of a new demo's past. */
+  static JsonNode firstScripts(Instant now) {
+    return scripts(DATA.path("children").path(0).asText(), now);
+  }
+
+  private static JsonNode scripts(String child, Instant now) {
+    long seconds = now.getEpochSecond();
+    Instant started = Instant.ofEpochSecond(seconds - seconds % START_INTERVAL_SECONDS);
     JsonNode scripts = DATA.path("scripts").deepCopy();
-    fillIn(scripts, values);
-    return seeder.runScripts(CLERK.partnership(), scripts);
+    fillIn(scripts, Map.of("$child", child, "$started", started.toString()));
+    return scripts;
   }
 
   private static void fillIn(JsonNode node, Map<String, String> values) {

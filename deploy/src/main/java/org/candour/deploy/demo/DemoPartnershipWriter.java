@@ -69,7 +69,7 @@ public class DemoPartnershipWriter {
     DemoClock clock = new DemoClock(present);
     Casework casework = new Casework(nested, cache, clock, files);
     AttachmentService attachments = new AttachmentService(nested, cache, clock, files);
-        // Recurring duties are counted from the day of opening. An earlier one would make them overdue.
+    // Recurring duties are counted from the day of opening. An earlier one would make them overdue.
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             nested, texts, present, new InitialAppointmentService(nested, cache, clock));
@@ -108,9 +108,6 @@ public class DemoPartnershipWriter {
           .seed(partnership);
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
-    }
-    if (partnership.equals(DemoInquorateMeeting.CLERK.partnership())) {
-      stoppedEarly.addAll(new DemoInquorateMeeting(casework, seeder).start());
     }
     new RecurringDutyProjector(nested, cache, clock).rebuild(partnership);
     casework.partnerships().backfillCaseProjections(partnership);

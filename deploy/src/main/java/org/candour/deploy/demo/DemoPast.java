@@ -68,7 +68,13 @@ final class DemoPast {
                 DemoDataFiles.read("learning").path(id).valueStream(),
                 DemoDataFiles.read("reports").path("records").path(id).valueStream())
             .flatMap(Function.identity());
-    return Stream.concat(cases, later.filter(this::beginsInPast)).toList();
+    Stream<JsonNode> inquorate =
+        partnership.equals(DemoInquorateMeeting.CLERK.partnership())
+            ? DemoInquorateMeeting.firstScripts(clock.instant()).valueStream()
+            : Stream.empty();
+    return Stream.of(cases, later.filter(this::beginsInPast), inquorate)
+        .flatMap(Function.identity())
+        .toList();
   }
 
   private static Stream<JsonNode> itemsOf(PartnershipId partnership, String file) {
