@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -111,7 +110,7 @@ final class DemoPast {
 
   /** Runs every line, and returns to the present. Returns why any script stopped early. */
   List<String> play(Function<DemoScriptDates, DemoScriptRunner> newRunner) {
-    Map<JsonNode, DemoScriptRunner> running = new IdentityHashMap<>();
+    IdentityHashMap<JsonNode, DemoScriptRunner> running = new IdentityHashMap<>();
     scripts.forEach(script -> running.put(script, newRunner.apply(dates)));
     List<String> stoppedEarly = new ArrayList<>();
     Instant free = Instant.MIN;
