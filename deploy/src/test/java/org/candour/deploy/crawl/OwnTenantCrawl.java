@@ -316,7 +316,8 @@ final class OwnTenantCrawl {
       return redirected("(/meetings/[^/]+/[^/]+)/move$", "$1/link");
     }
     if (route.endsWith("/{meeting}/order")) {
-      return redirected("(/meetings/[^/]+/[^/]+)/move$", "$1/order");
+      return redirected("(/meetings/[^/]+/[^/]+)/move$", "$1/order")
+          .map(OwnTenantCrawl::movingItemDown);
     }
     if (route.endsWith("/lost-work")) {
       return redirected("/history/removal$", "/lost-work");
@@ -364,6 +365,14 @@ final class OwnTenantCrawl {
                     form.fields(),
                     form.from(),
                     false));
+  }
+
+  /** The buttons that order an agenda name the item, and stand outside their form. */
+  private static ScrapedForm movingItemDown(ScrapedForm ofMeeting) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(ofMeeting.fields());
+    fields.removeIf(field -> !field.getKey().equals("csrf"));
+    fields.add(Map.entry("down", ofMeeting.from().of("", "item")));
+    return new ScrapedForm(ofMeeting.action(), fields, ofMeeting.from(), false);
   }
 
   /** The form that downloads a bundle is shown only after three others have been sent. */
