@@ -270,11 +270,13 @@ final class CrossTenantCrawl {
 
   /**
    * Two bundles differ by the time they were made; the search takes the same names. The form that
-   * closes a return ignores its person, and succeeds only the first time.
+   * closes a return ignores its person, and succeeds only the first time. A protection is lifted
+   * only once too, so {@link IsolationIT} sets one for each request that names copies.
    */
   private static boolean isTried(CrawlEndpoint asked, String name) {
     return !(name.equals("names") && asked.template().endsWith("bundle"))
-        && !(name.equals("person") && asked.template().matches("/p/.*/returns/.*/change"));
+        && !(name.equals("person") && asked.template().matches("/p/.*/returns/.*/change"))
+        && !(name.equals("copies") && asked.what().equals("reviewProtection lift"));
   }
 
   private Set<String> names() {

@@ -369,6 +369,33 @@ class IsolationIT {
     assertEquals(List.of(200, 404, 200, 422), statuses);
   }
 
+  @Test
+  void lifting_a_copy_in_a_case_from_there_is_answered_as_for_a_case_that_never_was() {
+    CrawlUser unit = miltonKeynes.unit();
+    String cases = "/api/partnerships/mk-together/cases";
+    String referral = CrawlSetupScripts.miltonKeynes().refer().replace("MARK", "protected");
+    String own = cases + "/" + unit.post(cases, referral).path("reference").asText();
+    String foreign = dudley.values().of("", "reference");
+
+    CrawlResponse told = protectAndLift(unit, own, foreign);
+    CrawlResponse known = protectAndLift(unit, own, CrawlParameterKind.OWN.madeUp(foreign));
+
+    assertEquals(200, told.status(), told::toString);
+    assertTrue(told.isLike(known), () -> told.diff(known));
+  }
+
+  private static CrawlResponse protectAndLift(CrawlUser unit, String caseUrl, String copy) {
+    unit.post(
+        caseUrl + "/entries",
+        "{'do': 'add-relative', 'details': {'relationship': 'sibling', 'do-not-contact': true,"
+            + " 'hide-address': false}}");
+    String protection = TenantTestData.get(unit, caseUrl + "/protections").findPath("id").asText();
+    String lift =
+        "{\"do\": \"lift\", \"protection\": \"%s\", \"reason\": \"Safe now.\", \"copies\": [\"%s\"]}"
+            .formatted(protection, copy);
+    return unit.send(CrawlRequest.json("reviewProtection", caseUrl + "/protections/entries", lift));
+  }
+
   private static CrawlRequest page(String url) {
     return new CrawlRequest("page", "GET", url, "", "", Map.of());
   }

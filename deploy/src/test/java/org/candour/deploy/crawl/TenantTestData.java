@@ -552,9 +552,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '%1$s', 'actions': [{'what':"
             + " '%1$s', 'agency': '%2$s', 'by': '%3$s'}], 'basis': 'report', 'happened': '%3$s'}";
     unit.post(aCase + "/entries", entry.formatted(mark, agency, TestClock.today().minusDays(1)));
+    // A field that holds the marker alone is taken for a name to search for, and is sent twice.
     unit.post(
         aCase + "/entries",
-        "{'do': 'propose-recommendation', 'review': 'review-1', 'recommends': '%1$s', 'how': '%1$s'}"
+        "{'do': 'propose-recommendation', 'review': 'review-1', 'recommends': 'Do %1$s', 'how': 'By %1$s'}"
             .formatted(mark));
   }
 
