@@ -77,7 +77,10 @@ final class Visit {
     done = finished;
     Map<String, Integer> pressed = new HashMap<>();
     for (int turn = 0; turn < MOST_PAGES; turn++) {
-      if (turn > 0 && page.confirms() && waysOn(task, used).findAny().isEmpty()) {
+      if (turn > 0
+          && page.confirms()
+          && waysOn(task, used).findAny().isEmpty()
+          && !isPartWayThroughList(used)) {
         return;
       }
       Element button =
@@ -101,7 +104,7 @@ final class Visit {
         used.add(button.tagName() + button.text());
         press(button);
       }
-      if (isDone()) {
+      if (isDone() && !isPartWayThroughList(used)) {
         return;
       }
     }
@@ -110,6 +113,15 @@ final class Visit {
 
   boolean isDone() {
     return done.test(page);
+  }
+
+  /** Whether they have used a link that each item of a list has, and other items still have it. */
+  private boolean isPartWayThroughList(Set<String> used) {
+    List<String> begun =
+        filler.story().first().stream()
+            .filter(words -> used.stream().anyMatch(way -> way.matches("a" + words)))
+            .toList();
+    return named(begun).anyMatch(way -> !used.contains(way.tagName() + way.text()));
   }
 
   /** Returns the buttons to press once, before the green one. A file has a button of its own. */
