@@ -81,7 +81,6 @@ class SiblingPagesTest {
     assertThat(unindented(overview(Optional.of(ContactsView.of(view, kent.caseFile(), List.of())))))
         .containsSubsequence(
             "Who this review is about",
-            "/death",
             "Evie Hartwell",
             "20 Feb 2026",
             "Died</dt><dd>Date not known",

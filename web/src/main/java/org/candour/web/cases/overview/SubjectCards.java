@@ -63,9 +63,6 @@ public record SubjectCards(
     }
     if (FamilyPermissions.canChange(view)) {
       links.add(Link.to("Add a person", base + "/family/add"));
-      if (!view.family().subjects().stream().allMatch(FamilyMember::hasDied)) {
-        links.add(Link.to("Record a death", base + "/death"));
-      }
     }
     return Optional.of(
         new SubjectCards(
