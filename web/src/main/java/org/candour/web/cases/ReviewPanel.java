@@ -59,13 +59,9 @@ public record ReviewPanel(
    * The outstanding steps.
    *
    * @param stage the name of the current stage; empty if there is none
-   * @param current those of that stage, and any other that can be worked on
+   * @param rows those that can be worked on or planned, or that are overdue
    */
-  public record Steps(String stage, List<StepRow> current, List<StepRow> later) {
-    Stream<StepRow> all() {
-      return Stream.concat(current.stream(), later.stream());
-    }
-  }
+  public record Steps(String stage, List<StepRow> rows) {}
 
   static ReviewPanel of(ReviewStatus review, CaseView view, Instant now) {
     String agency =
@@ -100,7 +96,7 @@ public record ReviewPanel(
 
   /** Whether any of its steps applies in this case. */
   boolean hasApplicableSteps() {
-    return steps.all().findAny().isPresent() || !finished.isEmpty();
+    return !steps.rows().isEmpty() || !finished.isEmpty();
   }
 
   /** Describes the framework version in use and, if the review was migrated, since when. */
@@ -129,8 +125,7 @@ public record ReviewPanel(
   private static Steps steps(ReviewStatus review, CaseView view) {
     Optional<ReviewStage> stage =
         ReviewProgress.of(review, view.assessment().about()).currentStage();
-    List<StepRow> current = new ArrayList<>();
-    List<StepRow> later = new ArrayList<>();
+    List<StepRow> rows = new ArrayList<>();
     for (StepStatus status : review.stepsAsDrawn()) {
       if (status.state() == StepStatus.State.NOT_ASKED
           || status.step().sameAs().isPresent()
@@ -139,14 +134,32 @@ public record ReviewPanel(
         continue;
       }
       StepRow row = StepRow.of(view, review, status);
-      boolean inStage = stage.filter(found -> found.contains(status.step().id())).isPresent();
-      if (row.hasLinks() || ReviewProgress.isActionable(status) || (inStage && !status.isDone())) {
-        current.add(row);
-      } else if (!status.isDone()) {
-        later.add(row);
+      boolean isDateInStage =
+          status.step().doneWith().isPresent()
+              && stage.filter(found -> found.contains(status.step().id())).isPresent();
+      if (row.hasLinks()
+          || ReviewProgress.isActionable(status)
+          || (!status.isDone()
+              && (isDateInStage || !waitsForStep(review, status) || isOverdue(status)))) {
+        rows.add(row);
       }
     }
-    return new Steps(stage.map(ReviewStage::name).orElse(""), current, later);
+    return new Steps(stage.map(ReviewStage::name).orElse(""), rows);
+  }
+
+  /** One that waits only for a fact is listed, because the reader may be able to supply it. */
+  private static boolean waitsForStep(ReviewStatus review, StepStatus status) {
+    return status.state() == StepStatus.State.WAITS
+        && status
+            .step()
+            .guard()
+            .prerequisites()
+            .flatMap(first -> review.step(first.step()).stream())
+            .anyMatch(first -> !first.isDone());
+  }
+
+  private static boolean isOverdue(StepStatus status) {
+    return status.due().stream().anyMatch(due -> due.state() == StepDeadline.State.OVERDUE);
   }
 
   private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {

@@ -125,10 +125,6 @@ public record StepRow(
     if (status.isDone()) {
       return new Badge(Badge.Look.DONE, "Completed");
     }
-    if (status.state() == StepStatus.State.WAITS
-        && deadline.filter(due -> due.state() == StepDeadline.State.OVERDUE).isEmpty()) {
-      return new Badge(Badge.Look.REST, "Cannot start yet");
-    }
     return deadline
         .map(due -> Badge.of(due, now))
         .or(

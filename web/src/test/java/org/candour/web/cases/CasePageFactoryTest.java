@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.CasePageFixture.policy;
 import static org.candour.web.CasePageFixture.templateText;
 import static org.candour.web.TestPageRenderer.rendered;
@@ -337,6 +338,13 @@ class CasePageFactoryTest {
         "cases/case.vm",
         CaseHeader.page(scenes.caller(), view.title()),
         CaseOverviewTest.page(view, null));
+  }
+
+  @Test
+  void lists_no_task_that_cannot_be_started_or_planned() {
+    assertThat(stepsPage(CasePageFixture.withStep("stockport", "chair-decision")))
+        .contains("Circulate the details to the panel")
+        .doesNotContain("Cannot start yet", "Commission the independent review");
   }
 
   private static String stepsPage(CasePageFixture scenes) {

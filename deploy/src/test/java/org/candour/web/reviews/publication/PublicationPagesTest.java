@@ -158,7 +158,7 @@ class PublicationPagesTest {
                 .reviews()
                 .get(0)
                 .steps()
-                .current())
+                .rows())
         .extracting(row -> row.badge().text())
         .contains("Later version waiting")
         .doesNotContain("Completed");
