@@ -145,6 +145,9 @@ class ReferralJourneyTest {
     assertThat(post("family", "go", "add"))
         .contains("name=\"relative-1-name\"")
         .doesNotContain("There is a problem");
+    assertThat(post("relative-1", "relative-1-name", "Una", "relative-1-relationship", "mother"))
+        .as("the next section")
+        .contains("name=\"answer-what-happened\"");
   }
 
   @Test

@@ -64,7 +64,8 @@ record ReferralNavigation(ReferralOutline outline, boolean changing, Instant now
     if (step.kind() == Kind.FILES) {
       return CHECK;
     }
-    return step.isOnMainPath() || step.kind() == Kind.PEOPLE
+    // A person's page has its own button for adding another.
+    return step.isOnMainPath() || step.kind() == Kind.PEOPLE || step.kind() == Kind.RELATIVE
         ? along(outline.parent(step), 1).orElse(CHECK)
         : outline.parent(step).slug();
   }
