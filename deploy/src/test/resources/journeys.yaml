@@ -37,6 +37,7 @@ answers:
   ^Attending as: (?i).*(invited|in attendance).*
   ^Who is attending: last
   ^Their reasons: skip
+  ^What happened today: any
   related to domestic abuse: "No"
   ^Birth outcome: Live birth
   ^Which meeting: .*4pm.*|A new meeting

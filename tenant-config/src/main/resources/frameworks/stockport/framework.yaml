@@ -997,7 +997,7 @@ reviews:
         cites: Policy, Multi-Agency Learning Review
         level: refuse
         guidance:
-          - "Complete this after the review panel's discussion, and enter the date of its last meeting."
+          - "Complete this after the review panel's discussion, and enter the date of its last meeting under More."
           - "A Multi-Agency Learning Review is an open discussion of the combined chronology. It generally takes one or two meetings, and its report is not published."
         options: { signed-off: Signed off, sent-back: { name: Sent back for changes, reopens: [malr-draft] } }
         if they disagree: not set

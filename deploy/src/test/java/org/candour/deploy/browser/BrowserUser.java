@@ -130,6 +130,10 @@ public record BrowserUser(Page page, String partnership) {
 
   /** Says when it happened. A day before today makes it a report of a past event. */
   public void happened(LocalDate day) {
+    Locator folded = page.locator("main details:not([open]):has([name=happened-day]) > summary");
+    if (folded.count() > 0) {
+      folded.last().click();
+    }
     date("happened", day);
   }
 

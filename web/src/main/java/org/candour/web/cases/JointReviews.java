@@ -18,9 +18,6 @@ import org.candour.web.common.form.FormData;
 public record JointReviews(CaseView view, String review, String step) {
   public static final String FIELD = "also";
 
-  /** The same checkboxes in the form that emails a notice, which shares a page with the step's. */
-  public static final String EMAIL_FIELD = "also-email";
-
   public List<ReviewStatus> all() {
     if (view.assessment().reviews().size() < 2) {
       return List.of();
@@ -63,7 +60,7 @@ public record JointReviews(CaseView view, String review, String step) {
   /** Returns the data with every review ticked. */
   public FormData tickAll(FormData data) {
     List<String> ids = all().stream().map(ReviewStatus::review).toList();
-    return ids.isEmpty() ? data : data.with(FIELD, ids).with(EMAIL_FIELD, ids);
+    return ids.isEmpty() ? data : data.with(FIELD, ids);
   }
 
   /** Returns this review's id, then those of the ticked reviews that still need the work. */

@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.learning.CaseLearning;
@@ -42,11 +43,11 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.AcceptsFileUpload;
@@ -71,7 +72,7 @@ public class StepController extends AbstractTaskController {
   /** The action that completes a duty. */
   private static final String DO = "do";
 
-  /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
+  /** The action that emails a notice, from the form on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
 
   /** The action that deals with all the notices of a decision. */
@@ -204,6 +205,11 @@ public class StepController extends AbstractTaskController {
   }
 
   private static Optional<String> listPath(CaseView view, StepItems items) {
+    if (items.isFor(StepItems.ForEach.PRACTITIONER)
+        && view.caller().canManageCases()
+        && Contacts.nextPractitioner(view.history()).equals(Contacts.nextPractitioner(List.of()))) {
+      return Optional.of("/contacts/practitioner");
+    }
     if (items.concernsContacts()) {
       return Optional.of("/contacts");
     }
@@ -247,10 +253,6 @@ public class StepController extends AbstractTaskController {
   private Response submit(FormData data) {
     CaseView view = openCase();
     try {
-      if (act.equals(NOTICE)) {
-        act = DO;
-        return sendNotice(view, data);
-      }
       return act.equals(NOTICES)
           ? sendNotices(view, data)
           : attachAndRecord(view, data, UploadedFormFile.byField(request));
@@ -260,11 +262,17 @@ public class StepController extends AbstractTaskController {
   }
 
   Response attachAndRecord(CaseView before, FormData sent, Map<String, UploadedFormFile> files) {
+    boolean emails = act.equals(NOTICE);
+    if (emails) {
+      act = DO;
+    }
+    BiFunction<CaseView, FormData, Response> complete =
+        emails ? this::sendNotice : this::recordAction;
     if (files.isEmpty()) {
       return requireForm(before, sent)
           .nothingToSave()
           .map(error -> flow(before, sent).reject(sent, List.of(error)))
-          .orElseGet(() -> recordAction(before, sent));
+          .orElseGet(() -> complete.apply(before, sent));
     }
     List<FieldError> refused =
         new StepUploads(attachments, before, new StepForm.Target(review, step, act))
@@ -272,7 +280,7 @@ public class StepController extends AbstractTaskController {
     CaseView view = openCase();
     // The user's own files are no reason to refuse their form as out of date.
     FormData data = sent.is("seen", before.tag()) ? sent.with("seen", view.tag()) : sent;
-    return refused.isEmpty() ? recordAction(view, data) : flow(view, data).reject(data, refused);
+    return refused.isEmpty() ? complete.apply(view, data) : flow(view, data).reject(data, refused);
   }
 
   private Response recordAction(CaseView view, FormData data) {
@@ -344,25 +352,18 @@ public class StepController extends AbstractTaskController {
 
   private Response sendNotice(CaseView view, FormData data) {
     NoticePanel panel = noticePanel(view);
-    boolean told = panel.canRecordOthers() && data.is("told", "yes");
-    List<CaseCommand> commands =
-        new JointReviews(view, review, step)
-            .selected(data.all(JointReviews.EMAIL_FIELD)).stream()
-                .<CaseCommand>map(
-                    id ->
-                        new ProgressCommand.SendNotices(
-                            id, List.of(step), told ? List.of(step) : List.of()))
-                .toList();
+    NoticeSubmission notice = new NoticeSubmission(requireForm(view, data), panel, data);
     // The user records the step once they have told those who cannot be emailed.
     String next =
-        told || panel.others().isEmpty()
+        notice.recordsStep() || panel.others().isEmpty()
             ? caseUrl(view)
             : CaseHeader.stepsUrl(caseUrl(view), review) + Urls.of(step, DO);
-    return noticeFlow(view)
-        .reloading(() -> noticeFlow(openCase()))
+    return flow(view, data)
+        .check(sent -> notice.errors())
+        .reloading(() -> flow(openCase(), data))
         .submit(
             data,
-            options -> caseService.executeAll(user(), reference, commands, options),
+            options -> caseService.executeAll(user(), reference, notice.commands(), options),
             next,
             FlashMessage.NOTICE);
   }
@@ -388,17 +389,6 @@ public class StepController extends AbstractTaskController {
   private FormFlow flow(CaseView view, FormData data) {
     return requireForm(view, data)
         .flow(() -> noticePanel(view), () -> accessService.contacts(user(), reference));
-  }
-
-  private FormFlow noticeFlow(CaseView view) {
-    return FormFlow.of(
-            form ->
-                requireForm(view, FormData.empty())
-                    .page(
-                        form.errors(),
-                        noticePanel(view),
-                        () -> accessService.contacts(user(), reference)))
-        .version(view.tag());
   }
 
   /** Returns the notice panel, which is empty if this installation sends no email. */

@@ -74,7 +74,8 @@ public final class CommandOptionFields {
         .toList();
   }
 
-  private static boolean isPastEvent(FormData data) {
+  /** Whether the form reports something that has already happened. */
+  public static boolean isPastEvent(FormData data) {
     return data.is("basis", "report");
   }
 }

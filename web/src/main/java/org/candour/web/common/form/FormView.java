@@ -72,6 +72,11 @@ public record FormView(FormData data, List<FieldError> errors, String versionTag
     return CommandOptionFields.isReportOnly(data);
   }
 
+  /** Whether the form was sent with a date or time other than now. */
+  public boolean isPastEvent() {
+    return CommandOptionFields.isPastEvent(data);
+  }
+
   public ControlView control(String name, Object label, Map<String, Object> settings) {
     return new ControlView(this, name, label, settings);
   }

@@ -17,16 +17,13 @@ import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormFrame;
-import org.candour.web.common.form.Question;
 
-/** The forms that name the lead contact, add a practitioner and close a promise. */
+/** The forms that name the lead contact and close a promise. */
 record ContactListForms(ContactsView view) {
   private static final Control<String> NOTE =
       required(ContactFields.NOTE_FIELD).map(Value::displayText);
 
   public record LeadView(FormFrame frame, List<Option> candidates) {}
-
-  public record PractitionerView(FormFrame frame, List<Question> questions) {}
 
   public record ClosingView(FormFrame frame, String promise) {}
 
@@ -44,20 +41,6 @@ record ContactListForms(ContactsView view) {
   private Control<String> lead() {
     return required(question("person", "Family contact", view.candidates()))
         .map(Value::displayText);
-  }
-
-  FormFlow practitionerFlow() {
-    FormFrame frame = frame("Add a practitioner", back() + "/practitioner");
-    ContactQuestions questions = ContactQuestions.OF_NEW_PRACTITIONER;
-    return FormFlow.of(
-            "contacts/practitioner.vm",
-            layout(frame),
-            form -> new PractitionerView(frame, questions.toView(form.data(), form.errors())))
-        .controls(questions.controls());
-  }
-
-  ContactCommand.AddPractitioner practitionerCommand(FormData data) {
-    return new ContactCommand.AddPractitioner(ContactQuestions.OF_NEW_PRACTITIONER.answers(data));
   }
 
   FormFlow closingFlow(Promise promise) {

@@ -23,9 +23,9 @@ import org.candour.web.common.form.QuestionControls;
 
 /** The forms that record a step, a note or a promise for one person. */
 record ContactLogForms(ContactsView view, Contact person) {
-  private static final Control<String> OUTCOME =
+  static final Control<String> OUTCOME =
       required(ContactFields.OUTCOME_FIELD).map(Value::displayText);
-  private static final Control<String> STEP_NOTE =
+  static final Control<String> STEP_NOTE =
       optional(ContactFields.NOTE_FIELD).map(Value::displayText);
   private static final Control<String> NOTE =
       required(ContactFields.NOTE_FIELD).map(Value::displayText);

@@ -10,6 +10,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
@@ -87,16 +88,28 @@ public class ContactsController extends AbstractTaskController {
   @GET
   @Path("practitioner")
   public Response addPractitionerForm() {
-    return new ContactListForms(openToChange()).practitionerFlow().show();
+    return new PractitionerForm(openToChange()).flow().show();
   }
 
   @POST
   @Path("practitioner")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response addPractitioner(FormData data) {
-    ContactListForms forms = new ContactListForms(openToChange());
-    return submit(
-        forms.practitionerFlow(), data, () -> forms.practitionerCommand(data), forms.back());
+    PractitionerForm form = new PractitionerForm(openToChange());
+    // The commands name the new practitioner by number, so the case must not change meanwhile.
+    FormData current = data.with("seen", form.view().caseView().tag());
+    Function<String, Response> save =
+        next ->
+            form.flow()
+                .submit(
+                    current,
+                    options ->
+                        caseService.executeAll(user(), reference, form.commands(data), options),
+                    next,
+                    FlashMessage.RECORDED);
+    return data.is("go", "another")
+        ? save.apply(form.url())
+        : thenNextTask(() -> save.apply(ContactUrls.list(form.view())));
   }
 
   @GET

@@ -12,12 +12,14 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.messaging.mail.NoticeView;
 import org.candour.application.messaging.mail.NoticeView.Person;
 import org.candour.application.messaging.mail.NoticeView.Sending;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.assessment.Offer;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -63,7 +65,9 @@ class NoticePanelTest {
   @Test
   void is_sent_with_one_click_and_names_recipients_to_notify_manually() {
     String html = page(notice(List.of("The National Panel"), Optional.empty()));
-    assertTrue(html.contains("action=\"/notice\""), html);
+    assertThat(html)
+        .containsOnlyOnce("class=\"app-form\"")
+        .contains("formaction=\"/notice\"", "Record without sending");
     assertTrue(html.contains("There is an outcome."), html);
     assertTrue(html.indexOf("Ann Field") < html.indexOf(OTHERS), html);
     assertTrue(html.indexOf(OTHERS) < html.indexOf("Ben Ford"), html);
@@ -76,7 +80,7 @@ class NoticePanelTest {
     String html =
         page(RecordCopy.with(notice(List.of(), Optional.of(queued)), "without", List.of()));
     assertTrue(html.contains("This task will be completed for you"), html);
-    assertFalse(html.contains("Record it yourself"), html);
+    assertFalse(html.contains("Send the notice"), html);
   }
 
   @Test
@@ -105,7 +109,7 @@ class NoticePanelTest {
                 Optional.of(new NoticeView.Notified(new AtInstant(since), List.of(ANN)))));
     assertTrue(told.contains("It was sent to Ann Field by email"), told);
     assertTrue(told.indexOf(OTHERS) < told.indexOf("Ben Ford"), told);
-    assertTrue(told.contains("Record it yourself"), told);
+    assertTrue(told.contains(">Record</button>"), told);
     assertFalse(told.contains("Send the notice"), told);
   }
 
@@ -155,5 +159,34 @@ class NoticePanelTest {
 
     assertTrue(html.contains("does not identify the case"), html);
     assertFalse(html.contains("with the case reference"), html);
+  }
+
+  @Test
+  void keeps_the_answers_once_the_others_have_been_told_and_never_drops_them() {
+    FormData reference = FormData.empty().with("answer-panel-reference", "NP-1");
+
+    NoticeSubmission told = submission(reference.with("told", "yes"));
+    assertThat(told.errors()).isEmpty();
+    assertThat(told.commands()).hasSize(2).last().asString().contains("panel-reference");
+    assertThat(submission(reference).errors())
+        .extracting(FieldError::control)
+        .containsExactly("told");
+    assertThat(submission(FormData.empty()).errors()).isEmpty();
+    assertThat(submission(FormData.empty()).commands())
+        .singleElement()
+        .isInstanceOf(ProgressCommand.SendNotice.class);
+    assertThat(submission(FormData.empty().with("basis", "report")).errors())
+        .extracting(FieldError::control)
+        .containsExactly("happened");
+  }
+
+  private static NoticeSubmission submission(FormData data) {
+    CaseView view = CasePageFixture.withStep("mk-together", "national-panel-outcome").view();
+    StepForm.Target target =
+        new StepForm.Target(ReviewType.OF_CASE, "serious-incident-notification", "do");
+    NoticeView notice =
+        RecordCopy.with(notice(List.of("The Panel"), Optional.empty()), "goesOutside", true);
+    return new NoticeSubmission(
+        StepForm.of(view, target, data).orElseThrow(), NoticePanel.of(notice, "/notice", ""), data);
   }
 }

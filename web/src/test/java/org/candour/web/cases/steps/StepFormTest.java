@@ -41,6 +41,7 @@ import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.FlowErrors;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -273,6 +274,31 @@ class StepFormTest {
     assertThat(FlowErrors.of(flow(view, offer, panel), panel))
         .extracting(FieldError::control)
         .containsExactly("answer-panel-members");
+  }
+
+  @Test
+  void folds_the_date_reason_and_files_away_until_one_of_them_matters() {
+    CaseView view = CasePageFixture.withStep("mk-together", "national-panel-outcome").view();
+    Offer offer =
+        offer(
+            view, each -> each.step().equals("threshold-agreement") && each.act() == Offer.Act.DO);
+    FormData earlier =
+        CommandOptionFields.withBasis(
+            TestPageRenderer.formData(
+                "happened-day", "31", "happened-month", "2", "happened-year", "2026"),
+            LocalDate.of(2026, 3, 16));
+
+    assertThat(render(view, offer))
+        .containsPattern(
+            inOrder(
+                "More: ",
+                "happened-day",
+                "name=\"why\"",
+                "Attach files to this step",
+                "</details>"))
+        .doesNotContainPattern(" open>\\s*<summary[^>]*><span[^>]*>More: ");
+    assertThat(TestPageRenderer.submitted(flow(view, offer, earlier), earlier))
+        .containsPattern(" open>\\s*<summary[^>]*><span[^>]*>More: ");
   }
 
   private static Offer offer(CaseView view, Predicate<Offer> wanted) {
