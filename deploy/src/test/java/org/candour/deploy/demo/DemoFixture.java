@@ -7,11 +7,14 @@ import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.user;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AgendaCommand;
@@ -108,6 +111,18 @@ public class DemoFixture extends TestNode implements AutoCloseable {
     var runner = new DemoScriptRunner(casework, documents, partnership, framework, dates);
     runner.run(lines);
     return runner.reference();
+  }
+
+  /**
+   * Runs the first script that contains the text, up to a line, and returns its case's reference.
+   */
+  public String runUntil(PartnershipId partnership, String text, Predicate<String> isFirstLeftOut) {
+    ArrayNode lines = JsonNodeFactory.instance.arrayNode();
+    scriptWith(partnership, text)
+        .valueStream()
+        .takeWhile(line -> !isFirstLeftOut.test(line.toString()))
+        .forEach(lines::add);
+    return run(partnership, lines);
   }
 
   /** Returns the lines of the demo's first script that contains the text. */

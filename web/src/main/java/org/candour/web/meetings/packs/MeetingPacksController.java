@@ -8,7 +8,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackDispatch;
@@ -18,7 +21,9 @@ import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
+import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
@@ -34,6 +39,7 @@ public class MeetingPacksController extends AbstractPacksController {
 
   @Inject NextTask nextTask;
   @Inject EmailAvailability email;
+  @Inject AttachmentService attachments;
 
   @Override
   PackTarget.OfMeeting target() {
@@ -59,10 +65,23 @@ public class MeetingPacksController extends AbstractPacksController {
 
   @POST
   @Path("send")
+  @AcceptsFileUpload(besideAnswers = MissingDocuments.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
   public Response send(FormData formData) {
-    PackDispatch dispatch = dispatch();
+    Map<String, UploadedFormFile> files = UploadedFormFile.byField(request);
+    PackDispatch before = dispatch();
+    if (files.isEmpty()) {
+      return send(before, formData);
+    }
+    MissingDocuments missing = new MissingDocuments(before);
+    List<FieldError> refused = missing.attach(attachments, files);
+    return refused.isEmpty()
+        ? send(dispatch(), missing.answered(formData, files))
+        : flow(dispatch()).reject(formData, refused);
+  }
+
+  private Response send(PackDispatch dispatch, FormData formData) {
     PackCommand.SendPack command =
         new PackCommand.SendPack(FormAnswers.of(dispatch.openQuestions(), formData).values());
     return nextTask.after(

@@ -39,6 +39,7 @@ public record SendPackPanel(
     List<String> notEmailed,
     List<Task> tasks,
     List<Question> questions,
+    MissingDocuments documents,
     boolean asksWhy) {
   /**
    * A task of sending the papers.
@@ -47,12 +48,7 @@ public record SendPackPanel(
    * @param manualUrl the URL for recording that the papers were sent another way
    */
   public record Task(
-      String name, List<String> guidance, Link inCase, String obstacle, String manualUrl) {
-    /** Returns the URL for attaching a file to the case. */
-    public String attachUrl() {
-      return inCase.href() + "/files#attach";
-    }
-  }
+      String name, List<String> guidance, Link inCase, String obstacle, String manualUrl) {}
 
   static SendPackPanel of(PackDispatch dispatch, boolean emailEnabled, FormView form) {
     Caller caller = dispatch.meeting().caller();
@@ -79,6 +75,7 @@ public record SendPackPanel(
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         Question.all(dispatch.openQuestions(), form),
+        new MissingDocuments(dispatch),
         form.asksWhy() || dispatch.needsReason());
   }
 

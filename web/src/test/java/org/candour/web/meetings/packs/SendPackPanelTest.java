@@ -80,7 +80,8 @@ class SendPackPanelTest {
             "The referral",
             "Oast Lane Surgery",
             "name=\"answer-notification\"",
-            "/cases/T-2026-0001/files#attach")
+            "name=\"file-T-2026-0001\"",
+            "formenctype")
         .doesNotContain("answer-returns", "answer-referral-form", "name=\"why\"");
   }
 }
