@@ -49,7 +49,7 @@ press otherwise: [Save and go back to the return, "Appoint .*", Save attendance,
 journeys:
   stockport-learning-review:
     { policy: stockport, type: Case referred to the panel, press first: [Write the chronology], choose: [Multi-Agency Learning Review, Critical incident.*],
-      answers: { Serious Case Review are likely: "No", ^Date of death: skip } }
+      answers: { Serious Case Review are likely: "No", ^Date of death: skip, ^Report the findings to the Board: all } }
   kent-rapid-review: { policy: kent, type: Rapid Review, choose: ["No (further )?(review|action).*"] }
   mk-child-rapid-review: { policy: mk-together, type: Rapid Review (child), main: true, choose: ["No (further )?(review|action).*"] }
   dudley-rapid-review: { policy: dudley, type: Rapid Review, choose: ["No (further )?(review|action).*"], answers: { Reason for not following: any } }
@@ -63,7 +63,7 @@ journeys:
   kent-death-in-care: { policy: kent, type: Notice of the death of a looked-after child, answers: { looked after: "Yes" } }
   kent-led-elsewhere: { policy: kent, type: Review led by another area }
 
-  mk-child-practice-review: { policy: mk-together, type: Rapid Review (child) }
+  mk-child-practice-review: { policy: mk-together, type: Rapid Review (child), answers: { ^Also do now: all } }
   mk-adult-review: { policy: mk-together, type: Rapid Review (adult), age: 45, answers: { ^The person concerned: An adult } }
   mk-domestic-homicide-review:
     { policy: mk-together, type: Rapid Review (domestic homicide), age: 45,

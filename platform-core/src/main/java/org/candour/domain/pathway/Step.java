@@ -85,6 +85,13 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return this instanceof Obligation duty ? duty.completion().sameAs() : Optional.empty();
   }
 
+  /** Whether it is put to every agency by a request in which the business unit selects others. */
+  default boolean letsAgenciesBeLeftOut() {
+    return owner() instanceof Owner.EveryAgency every
+        && every.withInvolved()
+        && guard().answered().isEmpty();
+  }
+
   /** Whether it is a duty that notifies the national Panel. */
   default boolean tellsNationalPanel() {
     return this instanceof Obligation duty
@@ -258,7 +265,16 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         Optional<Replacement> replacedBy,
         Optional<String> sameAs,
         Optional<String> opens,
-        Optional<String> decidedAs) {}
+        Optional<String> decidedAs) {
+
+      /** Whether no other work completes the duty. */
+      public boolean isByHand() {
+        return !byReferral
+            && Stream.of(
+                    publishes, meetingTask, requests, appoints, doneWith, replacedBy, sameAs, opens)
+                .allMatch(Optional::isEmpty);
+      }
+    }
 
     public List<Option> answers() {
       return responses.answers();

@@ -13,12 +13,12 @@ import org.candour.engine.progress.ReviewOutcome;
  * What a notice says. Its preview and the email to every kind of recipient take their text from
  * here, so that the sender has read what is sent.
  */
-record NoticeMessage(ReviewStatus review, Step step) {
+public record NoticeMessage(ReviewStatus review, Step step) {
   /**
    * Returns the policy's wording if it has one. A notice carries no pack, so it never says that
    * papers were sent.
    */
-  String text() {
+  public String text() {
     if (step instanceof Step.Obligation duty
         && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
       return "A case is coming to a meeting.";

@@ -255,10 +255,34 @@ public class StepController extends AbstractTaskController {
     try {
       return act.equals(NOTICES)
           ? sendNotices(view, data)
-          : attachAndRecord(view, data, UploadedFormFile.byField(request));
+          : recordWithFollowing(view, data, UploadedFormFile.byField(request));
     } catch (NotOfferedException notOffered) {
       return alreadyDone(notOffered.view, data);
     }
+  }
+
+  /** A following task that is refused shows its own form, with what was typed. */
+  Response recordWithFollowing(CaseView view, FormData data, Map<String, UploadedFormFile> files) {
+    List<FollowingTask> chosen =
+        following(view).stream().filter(task -> task.isChosen(data, files)).toList();
+    Response response = attachAndRecord(view, data, files);
+    for (FollowingTask task : chosen) {
+      if (response.getLocation() == null) {
+        break;
+      }
+      CaseView now = openCase();
+      step = task.duty().id();
+      act = DO;
+      if (task.isOpenIn(now) && (!task.isNotice() || !noticePanel(now).action().isEmpty())) {
+        act = task.isNotice() ? NOTICE : DO;
+        response = attachAndRecord(now, task.ownData(data, now), files);
+      }
+    }
+    return response;
+  }
+
+  private List<FollowingTask> following(CaseView view) {
+    return FollowingTask.after(view, new StepForm.Target(review, step, act), email.hasServer());
   }
 
   Response attachAndRecord(CaseView before, FormData sent, Map<String, UploadedFormFile> files) {
@@ -388,6 +412,7 @@ public class StepController extends AbstractTaskController {
 
   private FormFlow flow(CaseView view, FormData data) {
     return requireForm(view, data)
+        .followedBy(following(view))
         .flow(() -> noticePanel(view), () -> accessService.contacts(user(), reference));
   }
 

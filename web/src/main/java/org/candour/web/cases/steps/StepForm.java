@@ -68,6 +68,7 @@ final class StepForm {
   private final Offer offer;
   private final ReviewStatus reviewStatus;
   private final StepStatus stepStatus;
+  private List<FollowingTask> following = List.of();
 
   /** Identifies an action on a step of a review. */
   record Target(String review, String step, String act) {
@@ -126,6 +127,12 @@ final class StepForm {
         .version(view.tag());
   }
 
+  /** Offers these tasks on the form too. */
+  StepForm followedBy(List<FollowingTask> tasks) {
+    following = tasks;
+    return this;
+  }
+
   /** The form's second button saves its documents and plan, and leaves the step open. */
   boolean completesStep() {
     return !formData.is("go", "save");
@@ -168,6 +175,7 @@ final class StepForm {
             fields(documents, errors),
             plan().map(plan -> plan.toView(agencies.get())).orElse(null),
             plan().map(StepPlanFields::unanswered).orElse(List.of()),
+            following.stream().map(task -> task.toView(formData, errors)).toList(),
             departsFromProcedure(),
             onlyBy());
     return new FormPage("cases/steps/step.vm", CaseHeader.subpage(view, offer.label()), page);

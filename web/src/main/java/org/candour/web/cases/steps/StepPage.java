@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param notice the email panel, if the step is a notice
  * @param plan the fields for recommendations and actions; null if the form has none
  * @param unanswered the recommendations that can be answered without an action
+ * @param following the tasks that can be done straight after it, on the same form
  * @param departs whether the action or one of its options needs a reason for not following the
  *     procedure
  * @param onlyBy who must do it, if the user can only report it; otherwise empty
@@ -40,9 +41,16 @@ public record StepPage(
     Fields fields,
     @Nullable AddActionsPage plan,
     List<NoActionFields> unanswered,
+    List<FollowingTask.View> following,
     boolean departs,
     String onlyBy) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
+
+  /** Whether the form has an input for a file. */
+  public boolean takesFiles() {
+    return !documents.uploads().isEmpty()
+        || following.stream().anyMatch(task -> !task.uploads().isEmpty());
+  }
 
   public boolean asksForPlan() {
     return plan != null;
