@@ -599,6 +599,7 @@ components:
             - review-opened
             - agencies-named
             - agencies-asked
+            - agencies-left-out
             - return-closed
             - return-uploaded
             - more-time-asked

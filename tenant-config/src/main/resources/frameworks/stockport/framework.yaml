@@ -850,7 +850,7 @@ reviews:
         says: The administrator circulates the dates, the chronology template and the terms of reference.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
-        guidance: ["The request goes to every agency with the chronology template. Its message gives the terms of reference and dates that the panel decided. Select any school, surgery or other organisation that should also reply."]
+        guidance: ["The policy asks every agency, so the history notes any that you untick. The message gives the terms of reference and dates that the panel decided. Select any school, surgery or other organisation that should also reply."]
         asks:
           review-terms:
             name: Fuller terms of reference

@@ -250,6 +250,7 @@ class CaseEntryDescriptionsTest {
       146 Audit AUD-2026-0001 disagreed with the decision
       147 The national Panel disagreed with the decision
       148 Decision to be made again, in response to the challenge in entry 19
+      149 Agencies left out of a request | Police.
       """;
 
   private static List<JournalEvent> events() {
@@ -480,7 +481,8 @@ class CaseEntryDescriptionsTest {
         new ScrutinyEvent.DecisionChallenged(
             "r1", "decide", Optional.of("AUD-2026-0001"), Map.of()),
         new ScrutinyEvent.DecisionChallenged("r1", "decide", Optional.empty(), Map.of()),
-        new ScrutinyEvent.DecisionReopened("r1", "decide", 19, Map.of()));
+        new ScrutinyEvent.DecisionReopened("r1", "decide", 19, Map.of()),
+        new AgencyEvent.AgenciesLeftOut("r1", "returns", Set.of("police")));
   }
 
   private static Sitting sitting() {

@@ -18,6 +18,17 @@ public sealed interface AgencyEvent extends JournalEvent {
   }
 
   /**
+   * The business unit did not ask these agencies, although the policy puts the step to every
+   * agency. One that is later named as involved is asked after all.
+   */
+  @Stored("agencies-left-out")
+  record AgenciesLeftOut(String review, String step, Set<String> agencies) implements AgencyEvent {
+    public AgenciesLeftOut {
+      agencies = Set.copyOf(agencies);
+    }
+  }
+
+  /**
    * A further request was sent to agencies that owe something in a step: with its own deadline,
    * with a message from the business unit (stored as an answer), or as a reminder.
    *

@@ -124,6 +124,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ActionPlanEvent.RecommendationAnswered.class, ACTION, SHARED, ORIGINAL);
     row(ActionPlanEvent.Recommended.class, ACTION, SHARED, MAY_QUOTE);
     row(AgencyEvent.AgenciesAsked.class, AGENCY, SHARED_IN_MATTER, MAY_QUOTE);
+    row(AgencyEvent.AgenciesLeftOut.class, REVIEW, NO_TEXT, ORIGINAL);
     row(AgencyEvent.AgenciesNamed.class, AGENCY, NO_TEXT, ORIGINAL);
     row(AgendaEvent.InterestDeclared.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
     row(AgendaEvent.InvitationEnded.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);

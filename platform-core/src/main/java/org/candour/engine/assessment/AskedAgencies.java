@@ -29,6 +29,7 @@ public record AskedAgencies(ReviewType type, ReviewJournalIndex review, Register
       return new TreeSet<>();
     }
     SortedSet<String> asked = new TreeSet<>(each.asked(involvedInTime(step), register));
+    asked.removeIf(agency -> review.isLeftOut(step.id(), agency));
     List<StepGuard.After> ways = step.guard().answered();
     if (!ways.isEmpty()) {
       asked.retainAll(

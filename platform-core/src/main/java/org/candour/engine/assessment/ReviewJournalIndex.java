@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.AgencyEvent.AgenciesLeftOut;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -58,6 +59,7 @@ public final class ReviewJournalIndex {
   private final Map<String, Long> reopenings = new HashMap<>();
   private final Map<String, Supplier<ReviewJournalIndex>> deferred = new HashMap<>();
   private final Set<String> involved = new TreeSet<>();
+  private final Map<String, Set<String>> leftOut = new HashMap<>();
   private final Map<String, LocalDate> namedOn = new HashMap<>();
 
   ReviewJournalIndex(KnownEntry opening, ReviewOpened opened) {
@@ -126,6 +128,9 @@ public final class ReviewJournalIndex {
     }
     if (event instanceof AgenciesNamed agenciesNamed) {
       return Optional.of(agenciesNamed.review());
+    }
+    if (event instanceof AgenciesLeftOut leftOut) {
+      return Optional.of(leftOut.review());
     }
     if (event instanceof AgenciesAsked agenciesAsked) {
       return Optional.of(agenciesAsked.review());
@@ -334,6 +339,8 @@ public final class ReviewJournalIndex {
     if (known.event() instanceof AgenciesNamed named) {
       involved.addAll(named.agencies());
       named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().day()));
+    } else if (known.event() instanceof AgenciesLeftOut omitted) {
+      leftOut.computeIfAbsent(omitted.step(), step -> new TreeSet<>()).addAll(omitted.agencies());
     } else if (known.event() instanceof AgenciesAsked asked) {
       asked
           .dueOn()
@@ -422,6 +429,11 @@ public final class ReviewJournalIndex {
   /** Returns the sequence number of the entry that last {@link #reopened} a step, or 0. */
   public long reopenedAt(String step) {
     return reopenings.getOrDefault(step, 0L);
+  }
+
+  /** Whether an agency was left out of a step's request, and has not been named since. */
+  boolean isLeftOut(String step, String agency) {
+    return leftOut.getOrDefault(step, Set.of()).contains(agency) && !involved.contains(agency);
   }
 
   public Set<String> involved() {

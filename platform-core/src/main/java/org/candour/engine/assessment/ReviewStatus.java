@@ -465,4 +465,19 @@ public record ReviewStatus(
         .flatMap(id -> step(id).stream())
         .anyMatch(step -> !step.isDone());
   }
+
+  /**
+   * Returns the agencies that the business unit may leave out as it requests a step's returns:
+   * those that are asked only because the policy asks every agency.
+   */
+  public Set<String> mayBeLeftOut(StepStatus status) {
+    if (!status.step().letsAgenciesBeLeftOut()
+        || type.isMatter()
+        || openRequestFor(status.step().id()).isEmpty()) {
+      return Set.of();
+    }
+    return status.awaited().stream()
+        .filter(asked -> !namedOn.containsKey(asked) && !asked.equals(agency))
+        .collect(Collectors.toUnmodifiableSet());
+  }
 }

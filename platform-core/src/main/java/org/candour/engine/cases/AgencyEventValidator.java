@@ -27,8 +27,33 @@ final class AgencyEventValidator {
       validateAgenciesNamed(agenciesNamed, context, result);
     } else if (event instanceof AgenciesAsked agenciesAsked) {
       validateAgenciesAsked(agenciesAsked, context, result);
+    } else if (event instanceof AgencyEvent.AgenciesLeftOut leftOut) {
+      validateLeftOut(leftOut, context, result);
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
+    }
+  }
+
+  private static void validateLeftOut(
+      AgencyEvent.AgenciesLeftOut leftOut, CaseContext context, ValidationResult result) {
+    if (!context.isBusinessUnit()) {
+      result.addViolation(Reason.authority("Only the business unit can choose whom to ask."));
+    }
+    Optional<ReviewStatus> review = context.review(leftOut.review(), result);
+    Optional<StepStatus> step =
+        review.flatMap(found -> context.step(found, leftOut.step(), Step.Obligation.class, result));
+    if (review.isEmpty() || step.isEmpty()) {
+      return;
+    }
+    if (leftOut.agencies().isEmpty()
+        || !review.get().mayBeLeftOut(step.get()).containsAll(leftOut.agencies())) {
+      result.addViolation(
+          Reason.integrity(
+              "agencies", "An agency cannot be left out once it is involved or asked."));
+    } else if (leftOut.agencies().containsAll(step.get().agencies())) {
+      result.addViolation(Reason.input("agencies", "Select at least one agency."));
+    } else {
+      result.note(Optional.of(step.get().step().rule()), "Not every agency was asked.");
     }
   }
 

@@ -381,6 +381,9 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return status.step().owner() instanceof Owner.EveryAgency every
         ? every.asked(status.agencies(), framework.register()).stream()
             .filter(agency -> !status.isDone() && !status.byAgency().containsKey(agency))
+            .filter(
+                agency ->
+                    !status.step().letsAgenciesBeLeftOut() || status.agencies().contains(agency))
             .filter(agency -> mayBeAsked(agency, status.step(), review))
             .<Owner>map(agency -> new Owner.OfAgency(agency, every.name()))
             .toList()

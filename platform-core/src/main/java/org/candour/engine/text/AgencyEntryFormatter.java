@@ -16,6 +16,9 @@ record AgencyEntryFormatter(CaseNames names) {
     if (event instanceof AgenciesAsked agenciesAsked) {
       return asked(agenciesAsked);
     }
+    if (event instanceof AgencyEvent.AgenciesLeftOut leftOut) {
+      return EntryText.of("Agencies left out of a request", agencyNames(leftOut.agencies()) + ".");
+    }
     return EntryText.GENERIC;
   }
 

@@ -332,7 +332,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ActionPlanEvent.ActionTimeDeclined.class,
                   ActionPlanEvent.ActionTimeRequested.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
-          addedIn(UNRELEASED, ReviewEvent.ReviewContinued.class)
+          addedIn(UNRELEASED, AgencyEvent.AgenciesLeftOut.class, ReviewEvent.ReviewContinued.class)
               .fallingBackTo(ReviewEvent.FactsRecorded.class),
           addedIn(
                   UNRELEASED,

@@ -16,6 +16,7 @@ import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.validation.Journal;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -73,6 +74,46 @@ class TermsOfReviewTest {
                       .contains("The six months before the incident.", "First meeting")
                       .doesNotContain("call handler"));
     }
+  }
+
+  @Test
+  void do_not_go_to_an_agency_that_is_unticked_until_it_is_selected() throws Exception {
+    try (DemoFixture demo = DemoFixture.withPeople("stockport")) {
+      String reference =
+          demo.runUntil(STOCKPORT, "call handler did well", line -> line.contains("name-agencies"));
+      TenantUser teacher = new TenantUser(STOCKPORT, new PersonId("sadia-rahman"));
+      ReturnLocator school =
+          new ReturnLocator(reference, REVIEW, "chronologies", "education-service");
+
+      request(demo, reference, "housing");
+
+      assertThat(demo.casework.returns().view(teacher, school)).isEmpty();
+      assertThat(demo.view(ADMINISTRATOR, reference).history())
+          .filteredOn(entry -> entry.event() instanceof AgencyEvent.AgenciesLeftOut)
+          .singleElement()
+          .satisfies(entry -> assertThat(entry.verdict().marks().toString()).contains("ST-G-06"));
+
+      request(demo, reference, "education-service");
+
+      assertThat(demo.casework.returns().view(teacher, school)).isPresent();
+    }
+  }
+
+  private static void request(DemoFixture demo, String reference, String agency) {
+    Assessment assessment = demo.view(ADMINISTRATOR, reference).assessment();
+    RequestTarget target =
+        RequestTarget.of(
+            demo.view(ADMINISTRATOR, reference), assessment.reviews().get(0), "chronologies");
+    FormData data =
+        FormData.empty()
+            .with(AgencyRequestForm.LISTS_ALL, "yes")
+            .with(AgencyRequestForm.AGENCIES, agency)
+            .with("due", LocalDate.of(2026, 7, 1));
+    AgencyRequestForm form = new AgencyRequestForm(target, assessment.facts(), data);
+    done(
+        demo.casework
+            .returnRequests()
+            .execute(ADMINISTRATOR, reference, form.toCommand(true), NOW));
   }
 
   private static CaseView beforeTheRequest(DemoFixture demo) {

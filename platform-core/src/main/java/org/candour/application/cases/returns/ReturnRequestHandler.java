@@ -105,6 +105,13 @@ final class ReturnRequestHandler {
     }
     events.addAll(contactEvents(request.contacts()));
     append(events, Optional.empty(), EntryBasis.ACT);
+    if (!request.leftOut().isEmpty()) {
+      append(
+          List.of(
+              new AgencyEvent.AgenciesLeftOut(command.review(), command.step(), request.leftOut())),
+          Optional.empty(),
+          EntryBasis.ACT);
+    }
     if (requestStep.isPresent()) {
       complete(requestStep.get(), answers);
     } else if (!answers.isEmpty()) {

@@ -3,6 +3,7 @@ package org.candour.application.common.command;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
@@ -35,6 +36,7 @@ public sealed interface ReturnRequestCommand extends Command {
    * @param deadlines due dates for individual agencies; the command options give the reason
    * @param answers the answers to the questions of the step that this completes, and the period to
    *     cover under the keys of {@code ReturnPeriod}
+   * @param leftOut those not to ask, of the agencies that the policy names
    */
   @Stored("RequestReturns")
   @CommandLabel("Request agency returns")
@@ -49,8 +51,41 @@ public sealed interface ReturnRequestCommand extends Command {
       Optional<LocalDate> dueBy,
       Map<String, LocalDate> deadlines,
       Map<String, Value> answers,
-      boolean mailServer)
-      implements ReturnRequestCommand {}
+      boolean mailServer,
+      Set<String> leftOut)
+      implements ReturnRequestCommand {
+    public RequestReturns {
+      leftOut = Objects.requireNonNullElse(leftOut, Set.of());
+    }
+
+    /** Asks everyone whom the policy names. */
+    public RequestReturns(
+        String review,
+        String step,
+        Set<String> agencies,
+        List<NewOrganisation> organisations,
+        Map<String, PersonId> contacts,
+        Map<String, NewContact> newContacts,
+        Optional<String> message,
+        Optional<LocalDate> dueBy,
+        Map<String, LocalDate> deadlines,
+        Map<String, Value> answers,
+        boolean mailServer) {
+      this(
+          review,
+          step,
+          agencies,
+          organisations,
+          contacts,
+          newContacts,
+          message,
+          dueBy,
+          deadlines,
+          answers,
+          mailServer,
+          Set.of());
+    }
+  }
 
   /** Chases outstanding returns. Without a mail server it only records that they were chased. */
   @Stored("ChaseReturns")

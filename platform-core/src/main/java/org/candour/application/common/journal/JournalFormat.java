@@ -34,6 +34,7 @@ import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -163,6 +164,7 @@ public final class JournalFormat {
             .addMixIn(ReferralCommand.ReferredFamily.class, ReferredFamilyMixin.class)
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(PublicReferralCommand.ContactWarning.class, ContactWarningMixin.class)
+            .addMixIn(ReturnRequestCommand.RequestReturns.class, RequestReturnsMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
             .build();
@@ -334,6 +336,12 @@ public final class JournalFormat {
   interface ContactWarningMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Boolean> hideAddress();
+  }
+
+  /** Omits an empty list of those left out, to match requests serialised before it existed. */
+  interface RequestReturnsMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Set<String> leftOut();
   }
 
   /** Omits an absent measure or type, to match requests serialised before the fields existed. */

@@ -14,6 +14,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.OldestReader;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -55,6 +56,7 @@ public final class RollingUpgrade {
       Set.of(
           ActionPlanEvent.ActionTimeDeclined.class,
           ActionPlanEvent.ActionTimeRequested.class,
+          AgencyEvent.AgenciesLeftOut.class,
           ReviewEvent.ReviewContinued.class,
           QuestionEvent.QuestionAsked.class,
           QuestionEvent.QuestionChased.class,

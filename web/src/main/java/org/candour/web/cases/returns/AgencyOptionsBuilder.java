@@ -1,5 +1,6 @@
 package org.candour.web.cases.returns;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,9 +45,13 @@ final class AgencyOptionsBuilder {
     this.form = form;
     this.withProposedContact = directory.proposedContacts(view).keySet();
     this.selected =
-        form.fields().isEmpty() && target.asked().isEmpty()
-            ? linkedToCase()
-            : AgencyRequestForm.selectedIn(form);
+        new HashSet<>(
+            form.fields().isEmpty() && target.asked().isEmpty()
+                ? linkedToCase()
+                : AgencyRequestForm.selectedIn(form));
+    if (!form.is(AgencyRequestForm.LISTS_ALL, "yes")) {
+      selected.addAll(target.askedUnlessUnticked());
+    }
   }
 
   /** Returns the agencies already linked to the case: the referrer and those asked before. */

@@ -34,6 +34,11 @@ import org.candour.web.people.organisations.OrganisationFields;
 record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   static final String AGENCIES = "agencies";
 
+  /**
+   * Marks a form that had boxes for the policy's agencies, so that one without a tick is a choice.
+   */
+  static final String LISTS_ALL = "lists-all";
+
   /** The prefix of the field that selects a known person as an agency's contact. */
   static final String CONTACT = "contact-";
 
@@ -125,7 +130,10 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
 
   private List<FieldError> checkRecipients() {
     List<FieldError> errors = new ArrayList<>();
-    if (selected().isEmpty() && newOrganisations().isEmpty() && target.asked().isEmpty()) {
+    if (selected().isEmpty()
+        && newOrganisations().isEmpty()
+        && target.asked().isEmpty()
+        && leftOut().equals(target.askedUnlessUnticked())) {
       errors.add(FieldError.input(AGENCIES, "Select at least one agency, or add an organisation"));
     }
     selected().forEach(agency -> errors.addAll(newContact(agency, data).validate()));
@@ -170,7 +178,15 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         DUE.find(data),
         Map.of(),
         answers,
-        mailServer);
+        mailServer,
+        leftOut());
+  }
+
+  private Set<String> leftOut() {
+    Set<String> leftOut =
+        new TreeSet<>(data.is(LISTS_ALL, "yes") ? target.askedUnlessUnticked() : Set.of());
+    leftOut.removeAll(selected());
+    return leftOut;
   }
 
   /** Builds the command for a review that asks agencies for nothing: it only involves them. */

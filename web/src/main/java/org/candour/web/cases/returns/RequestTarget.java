@@ -67,8 +67,15 @@ record RequestTarget(
     return step.map(status -> status.step().id()).orElse("");
   }
 
+  /** Returns the agencies that are asked whatever the form says. */
   Set<String> asked() {
-    return step.map(StepStatus::agencies).orElse(Set.of());
+    Set<String> asked = new TreeSet<>(step.map(StepStatus::agencies).orElse(Set.of()));
+    asked.removeAll(askedUnlessUnticked());
+    return asked;
+  }
+
+  Set<String> askedUnlessUnticked() {
+    return step.map(review::mayBeLeftOut).orElse(Set.of());
   }
 
   /** Returns the agencies of any review that this one replaced. */
