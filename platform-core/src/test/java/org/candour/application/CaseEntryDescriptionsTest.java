@@ -250,7 +250,7 @@ class CaseEntryDescriptionsTest {
       146 Audit AUD-2026-0001 disagreed with the decision
       147 The national Panel disagreed with the decision
       148 Decision to be made again, in response to the challenge in entry 19
-      149 Agencies left out of a request | Police.
+      149 Agencies left out of a request | Northshire Police.
       """;
 
   private static List<JournalEvent> events() {
