@@ -40,7 +40,7 @@ class OneMechanismTest {
         .as(
             "an upload collects the reasons for each of its files, and a referral keeps them across a redirect")
         .containsExactlyInAnyOrder(
-            "FormFlow", "FileUploadHandler", "StepUploads", "ReferralJourney");
+            "FormFlow", "FileUploadHandler", "FormAttachments", "ReferralJourney");
     assertThat(classes(WEB, calls(PageResponses.class, "render")))
         .containsExactlyInAnyOrder("FormFlow", "PageResponses");
     assertThat(classes(WEB, calls(ErrorSummary.class, "of"))).containsExactly("FormView");

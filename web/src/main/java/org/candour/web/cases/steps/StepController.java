@@ -58,6 +58,7 @@ import org.candour.web.common.Urls;
 import org.candour.web.common.form.ConcurrentEditNotice;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormAttachments;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -244,7 +245,7 @@ public class StepController extends AbstractTaskController {
   }
 
   @POST
-  @AcceptsFileUpload(besideAnswers = StepUploads.MAX_BYTES)
+  @AcceptsFileUpload(besideAnswers = FormAttachments.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response send(FormData data) {
     return thenNextTask(() -> submit(data));

@@ -27,6 +27,7 @@ import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormAttachments;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormView;
@@ -65,7 +66,7 @@ public class MeetingPacksController extends AbstractPacksController {
 
   @POST
   @Path("send")
-  @AcceptsFileUpload(besideAnswers = MissingDocuments.MAX_BYTES)
+  @AcceptsFileUpload(besideAnswers = FormAttachments.MAX_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
   public Response send(FormData formData) {

@@ -1,24 +1,18 @@
 package org.candour.web.meetings.packs;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
-import org.candour.application.cases.files.IncomingFile;
-import org.candour.application.common.command.CommandOptions;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.rule.Reason;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.common.form.FailureReasons;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormAttachments;
 import org.candour.web.common.form.FormData;
 
 /**
@@ -26,7 +20,6 @@ import org.candour.web.common.form.FormData;
  * is attached to its case, and is kept even if the pack is not sent.
  */
 public record MissingDocuments(PackDispatch dispatch) {
-  static final int MAX_BYTES = 25 * 1024 * 1024;
 
   /** Returns the references of the cases that have a box. */
   public List<String> cases() {
@@ -63,31 +56,17 @@ public record MissingDocuments(PackDispatch dispatch) {
 
   /** Attaches the files, and returns why any was refused. */
   List<FieldError> attach(AttachmentService attachments, Map<String, UploadedFormFile> files) {
+    FormAttachments uploads = new FormAttachments(attachments, dispatch.meeting().caller().user());
     List<FieldError> errors = new ArrayList<>();
     for (String reference : cases()) {
       Optional.ofNullable(files.get(field(reference))).stream()
-          .flatMap(file -> attach(attachments, reference, file).stream())
+          .flatMap(
+              file ->
+                  uploads
+                      .attach(new AttachmentTarget.InCase(reference), file, Optional.empty())
+                      .stream())
           .forEach(reason -> errors.add(FieldError.of(reason, field(reference))));
     }
     return errors;
-  }
-
-  private List<Reason> attach(
-      AttachmentService attachments, String reference, UploadedFormFile file) {
-    if (file.tooLarge()) {
-      return List.of(
-          Reason.input("file", "This page takes files of up to 25 MB.")
-              .withRemedy("Make the file smaller, or attach it from the case’s Documents tab."));
-    }
-    try {
-      return FailureReasons.of(
-          attachments.attach(
-              dispatch.meeting().caller().user(),
-              new AttachmentTarget.InCase(reference),
-              new IncomingFile(file.name(), new ByteArrayInputStream(file.content().array())),
-              CommandOptions.now()));
-    } catch (IOException notFromMemory) {
-      throw new UncheckedIOException(notFromMemory);
-    }
   }
 }
