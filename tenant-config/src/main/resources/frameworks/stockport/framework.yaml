@@ -14,6 +14,7 @@ changes: >-
   The report's analysis no longer starts with the reason for the referral or the issues for the review. They move to what happened and to the decision.
   A review takes its name from the decision, and no longer from its phases.
   A chronology no longer asks whether an event is key.
+  The guidance on requesting chronologies says that an agency can be left out.
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
