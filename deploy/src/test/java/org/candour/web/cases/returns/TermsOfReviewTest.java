@@ -85,6 +85,21 @@ class TermsOfReviewTest {
       ReturnLocator school =
           new ReturnLocator(reference, REVIEW, "chronologies", "education-service");
 
+      CaseView view = demo.view(ADMINISTRATOR, reference);
+      RequestTarget target =
+          RequestTarget.of(view, view.assessment().reviews().get(0), "chronologies");
+      var boxes =
+          new AgencyOptionsBuilder(
+              view,
+              target,
+              demo.casework.organisations().view(ADMINISTRATOR).orElseThrow(),
+              demo.casework.access().contacts(ADMINISTRATOR, reference),
+              FormData.empty());
+      assertThat(boxes.build().stream().flatMap(group -> group.agency().stream()))
+          .filteredOn(box -> target.askedUnlessUnticked().contains(box.value()))
+          .isNotEmpty()
+          .allMatch(box -> box.selected() && box.people().isEmpty() && !box.offersNewContact());
+
       request(demo, reference, "housing");
 
       assertThat(demo.casework.returns().view(teacher, school)).isEmpty();

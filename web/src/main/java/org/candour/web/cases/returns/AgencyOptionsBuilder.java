@@ -120,7 +120,10 @@ final class AgencyOptionsBuilder {
             .toList();
     boolean needsContact = contacts.stream().allMatch(contact -> contact.address().isEmpty());
     OrganisationContactFields newContact = AgencyRequestForm.newContact(agency, form);
-    boolean offersNew = target.step().isPresent() && (needsContact || !organisation);
+    // An agency that only the policy asks is not involved yet, so it cannot have a case's contact.
+    boolean takesContact = !target.askedUnlessUnticked().contains(agency);
+    boolean offersNew =
+        takesContact && target.step().isPresent() && (needsContact || !organisation);
     count++;
     return new AgencyOption(
         AgencyRequestForm.AGENCIES + (count > 1 ? "-" + count : ""),
@@ -130,7 +133,7 @@ final class AgencyOptionsBuilder {
             ? "Its contact details came from the referral. Check them, because that person will be invited to this case"
             : hint(contacts, organisation, needsContact),
         selected.contains(agency),
-        organisation ? List.of() : known.map(this::candidates).orElse(List.of()),
+        organisation || !takesContact ? List.of() : known.map(this::candidates).orElse(List.of()),
         newContact,
         offersNew,
         needsContact);
