@@ -207,8 +207,8 @@
       happened: T-6 11:00
       actions:
         - { what: See each of the other children alone., measure: Each child knows who to ring., agency: mkcc, person: ruth-kessler, by: T-4 }
-        - { what: Send the placement's daily log to everyone who attended the strategy meeting., agency: org-4, measure: Everyone confirms that they have it., by: T-2 }
-        - { what: Offer each of the other children an appointment., measure: Each child is seen within a month., agency: org-4, by: T+5 }
+        - { what: Offer bereavement support in school., agency: org-1, measure: Every pupil knows whom to ask., person: nina-calloway, by: T+3 }
+        - { what: Offer each of the other children an appointment., measure: Each child is seen within a month., agency: org-2, person: sunil-mehra, by: T+5 }
     - by: ruth-kessler
       when: T-5 15:10
       attach: Visits.docx

@@ -3,13 +3,14 @@
 # no post or seat is a contact for their agency or organisation. A person with no agency is a reviewer, who gets their
 # role when a case script appoints them. The first page describes both kinds by "listed as" until they are seeded.
 # The partnerships are seeded in this order. Only an organisation marked "(fictional)" may be late or criticised in a script.
+# The board sees its late work under the name of its agency, so that must be a kind of body and not a real one.
 
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
   organisations:
     - { agency: education, name: Tansy Park Academy }
     - { agency: general-practice, name: Willow Bridge Surgery }
-    - { agency: voluntary-sector, name: Harbourlight Care (fictional) }
+    - { agency: general-practice, name: Harbourlight Care (fictional) }
     - { agency: childrens-homes, name: Fernhill Fostering (fictional) }
   people:
     - { id: grace-adeyemi, name: Grace Adeyemi, agency: mkcc, posts: [mk-together-team] }
