@@ -105,8 +105,9 @@ final class OptionalControls {
       }
       case "Change" -> after = change(visit, before, control, after);
       default -> {
-        // It saves, or leads to another page, and the person comes back.
-        after = after.isAt(before.url()) ? after : visit.browser().open(before.url());
+        // It saves, or leads to another page, and the person comes back unless the task is done.
+        after =
+            after.isAt(before.url()) || visit.isDone() ? after : visit.browser().open(before.url());
         // What was typed is still in the form, or has been added to a list on the page.
         String kept = String.join("\n", typedIn(after)) + wordsOf(after);
         require(
