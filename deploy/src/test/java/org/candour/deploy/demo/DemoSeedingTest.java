@@ -8,28 +8,27 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Instant;
 import java.time.Duration;
-import java.util.Optional;
-import org.candour.application.common.command.TenantUser;
-import org.candour.deploy.fixture.Values;
-import org.candour.domain.time.AtInstant;
-import org.candour.application.common.command.CommandOptions;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.deploy.fixture.Commands;
-import org.candour.application.common.command.Outcome;
-
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.database.DatabaseCrash;
+import org.candour.deploy.fixture.Commands;
 import org.candour.deploy.fixture.TestNode;
+import org.candour.deploy.fixture.Values;
 import org.candour.deploy.launch.Polling;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +60,7 @@ class DemoSeedingTest {
     }
   }
 
-    @Test
+  @Test
   void cannot_backdate_an_entry_through_the_services_that_serve_requests() {
     try (DemoFixture demo = DemoFixture.withPeople("kent")) {
       TenantUser manager = Values.user("kent", "diane-whitlock");
@@ -73,8 +72,16 @@ class DemoSeedingTest {
 
       var yesterday = new AtInstant(DemoFixture.START.minus(Duration.ofDays(1)));
       var earlierAct =
-          new CommandOptions(EntryBasis.ACT, Optional.of(yesterday), Optional.empty(), Optional.empty(), Optional.empty());
-      assertThat(demo.casework.cases().execute(manager, reference, Commands.nameAgency("probation"), earlierAct))
+          new CommandOptions(
+              EntryBasis.ACT,
+              Optional.of(yesterday),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
+      assertThat(
+              demo.casework
+                  .cases()
+                  .execute(manager, reference, Commands.nameAgency("probation"), earlierAct))
           .isInstanceOf(Outcome.Refused.class)
           .asString()
           .contains("You cannot enter an earlier time");
@@ -82,7 +89,6 @@ class DemoSeedingTest {
   }
 
   @Tag("long")
-
   @Test
   void gives_the_same_people_and_cases_if_the_database_dies_midway() throws Exception {
     List<String> undisturbed;

@@ -71,7 +71,14 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     List<TimeLimit> limits = limits();
     List<TimeLimit> dated = limits.stream().filter(limit -> limit.shape().hasDeadline()).toList();
     boolean alsoLocal = dated.stream().anyMatch(limit -> !limit.rule().national());
-    List<String> deadlines = dated.stream().map(limit -> limit(limit) + (alsoLocal && limit.rule().national() ? " (national limit)" : "")).distinct().toList();
+    List<String> deadlines =
+        dated.stream()
+            .map(
+                limit ->
+                    limit(limit)
+                        + (alsoLocal && limit.rule().national() ? " (national limit)" : ""))
+            .distinct()
+            .toList();
     return deadlines.isEmpty()
         ? limits.stream().findFirst().map(this::limit)
         : Optional.of(String.join(". ", deadlines));

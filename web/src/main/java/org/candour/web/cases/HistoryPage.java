@@ -1,10 +1,10 @@
 package org.candour.web.cases;
 
-import java.util.stream.Collectors;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.web.common.Link;

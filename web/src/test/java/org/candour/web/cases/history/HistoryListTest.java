@@ -1,19 +1,19 @@
 package org.candour.web.cases.history;
 
-import org.candour.web.common.form.FormFlow;
-import org.candour.domain.journal.EntryFlag;
-import org.candour.application.cases.CaseView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.HistoryItem;
 import org.candour.web.cases.HistoryPage;
 import org.candour.web.common.Page;
+import org.candour.web.common.form.FormFlow;
 import org.jsoup.Jsoup;
 import org.jsoup.select.Elements;
 import org.junit.jupiter.api.DisplayName;

@@ -14,7 +14,9 @@ public final class HistoryPageFixture {
   public static String newestEntry(CaseView view) {
     long newest = view.history().get(view.history().size() - 1).sequence();
     return TestPageRenderer.page(
-        "cases/entry.vm", Page.plain("Entry"), EntryController.EntryPage.of(view, newest).orElseThrow());
+        "cases/entry.vm",
+        Page.plain("Entry"),
+        EntryController.EntryPage.of(view, newest).orElseThrow());
   }
 
   public static String html(CaseView view) {

@@ -33,7 +33,7 @@ class TemplateControlsTest {
     assertThat(containing("inBusinessUnit")).isEmpty();
   }
 
-    /** The demo's landing page is the only one with a display heading. */
+  /** The demo's landing page is the only one with a display heading. */
   @Test
   void size_their_headings_on_one_scale() throws IOException {
     String tooLarge = "(1[^>]*heading-xl|2[^>]*heading-x?l|[3-6][^>]*heading-(x?l|m))\\b";
