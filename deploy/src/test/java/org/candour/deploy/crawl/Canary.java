@@ -147,9 +147,9 @@ enum Canary {
   PUBLISHED_TEXT(OVERSIGHT.and(DECIDER, VISITOR), REVIEWERS),
 
   // Meetings
-  // A reviewer is a guest of each meeting about the review that is held while they are in post.
-  MEETING_VENUE(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS).and(Role.AUTHOR, Role.REPLACED_AUTHOR)),
-  JOINING_LINK(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS).and(Role.AUTHOR, Role.REPLACED_AUTHOR)),
+  // A reviewer is a guest of each meeting about the review, until they are replaced.
+  MEETING_VENUE(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS).and(AUTHOR)),
+  JOINING_LINK(only(UNIT, DECIDER), OVERSIGHT.and(MEMBERS).and(AUTHOR)),
   MEETING_FILE(OVERSIGHT.and(DECIDER)),
   CANCELLATION_REASON(only(UNIT), OVERSIGHT.and(MEMBERS)),
   MINUTES_ON_CASE(OVERSIGHT.and(DECIDER), REVIEWERS),

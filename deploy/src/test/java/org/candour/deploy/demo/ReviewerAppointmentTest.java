@@ -64,6 +64,7 @@ import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AutoClose;
@@ -327,6 +328,47 @@ class ReviewerAppointmentTest {
 
     removeReviewer();
     assertThat(calendarOfReviewer()).containsExactly(RenderedMail.Invitation.Kind.REMOVED);
+  }
+
+  @Test
+  void a_replaced_reviewer_reads_the_venue_and_link_of_no_meeting_even_one_that_has_begun() {
+    demo.setEmail(MANAGER, REVIEWER.person(), "Miriam Aldous", "miriam-aldous@example.org");
+    Instant now = demo.clock.instant();
+    String begun = demo.book(MANAGER, GROUP, new AtInstant(now), terms(reference));
+    String laterToday =
+        demo.book(MANAGER, GROUP, new AtInstant(now.plus(Duration.ofHours(2))), terms(reference));
+    List<String> meetings = List.of(begun, laterToday);
+    meetings.forEach(meeting -> locate(meeting, "first"));
+    assertThat(calendarOfReviewer()).containsOnly(RenderedMail.Invitation.Kind.INVITED);
+    assertThat(meetings).allMatch(meeting -> details(REVIEWER, meeting).link().endsWith("first"));
+
+    removeReviewer();
+    appointToAnotherReview();
+    meetings.forEach(meeting -> locate(meeting, "second"));
+
+    assertThat(details(REVIEWER, laterToday)).isEqualTo(MeetingDetails.NONE);
+    assertThat(details(REVIEWER, begun)).isEqualTo(MeetingDetails.NONE);
+    assertThat(calendarOfReviewer()).containsOnly(RenderedMail.Invitation.Kind.REMOVED);
+    assertThat(details(user("susan-bright"), begun).link()).endsWith("second");
+    assertThat(casework.meetings().view(MANAGER, GROUP, begun).orElseThrow().expected())
+        .as("the record of who was expected")
+        .anyMatch(invitee -> invitee.person().equals(REVIEWER.person()));
+  }
+
+  /** She can then still sign in, and receive email. */
+  private void appointToAnotherReview() {
+    runScript(demo, line -> true);
+  }
+
+  private void locate(String meeting, String name) {
+    var details =
+        new ScheduleCommand.SetMeetingDetails(
+            "https://video.example.org/" + name, "The " + name + " room", Optional.empty());
+    demo.atMeeting(MANAGER, GROUP, meeting, details);
+  }
+
+  private MeetingDetails details(TenantUser reader, String meeting) {
+    return casework.meetings().view(reader, GROUP, meeting).orElseThrow().details();
   }
 
   private static AgendaCommand.ListItem terms(String ofCase) {

@@ -95,6 +95,12 @@ record MeetingViewBuilder(RequestContext request) {
             .toList();
   }
 
+  private boolean seesDetails(MeetingStatus whole, BodyFile bodyFile, List<Invitee> expected) {
+    return administers(whole)
+        || (!expected.isEmpty()
+            && !new Invitees(bodyFile, whole).isFormerReviewer(request.person(), request.now()));
+  }
+
   private boolean administers(MeetingStatus meeting) {
     Authority authority = request.authority();
     return request.caller().scrutineer()
@@ -191,9 +197,9 @@ record MeetingViewBuilder(RequestContext request) {
         ScheduleEngine.agenda(framework, status.body(), status.startsAt().day()),
         request.data().calendar().closed(status.startsAt().day()),
         expected,
-        expected.isEmpty() && !administers(status)
-            ? MeetingDetails.NONE
-            : MeetingDetails.of(status.meeting(), journal.entries()),
+        seesDetails(whole, bodyFile, expected)
+            ? MeetingDetails.of(status.meeting(), journal.entries())
+            : MeetingDetails.NONE,
         general(status, bodyFile),
         new MeetingView.Permissions(administers(status), canChange(status, bodyFile), files));
   }

@@ -1,5 +1,6 @@
 package org.candour.engine.meetings;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,8 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingInvitationAnswered;
 import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -97,6 +100,21 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
     return all().stream().filter(invitee -> invitee.person().equals(person)).findFirst();
   }
 
+  /**
+   * Returns whether a person was expected only as a reviewer, and has left that post since the
+   * meeting began. They stay in its record, but are no longer told where it is or how to join.
+   */
+  public boolean isFormerReviewer(PersonId person, Instant now) {
+    return now.isAfter(meeting.startsAt().last())
+        && isGuest(person, meeting.startsAt())
+        && !isGuest(person, new AtInstant(now))
+        && of(person).filter(invitee -> invitee.seats().isEmpty()).isPresent();
+  }
+
+  private boolean isGuest(PersonId person, EventTime when) {
+    return meeting.items().stream().flatMap(item -> guests(item, when)).anyMatch(person::equals);
+  }
+
   private List<Invitee> all(Framework framework, Body body) {
     Map<PersonId, MeetingInvitationAnswered> replies = latestReplies();
     SeatResolver members = seating(framework, body, held -> !(held instanceof Deputises));
@@ -119,7 +137,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
       }
     }
     meeting.items().stream()
-        .flatMap(item -> Stream.concat(item.invited().stream(), reviewers(item)))
+        .flatMap(item -> guests(item, meeting.startsAt()))
         .filter(people::add)
         .forEach(
             person ->
@@ -129,11 +147,15 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
     return all;
   }
 
-  private Stream<PersonId> reviewers(MeetingStatus.ItemStanding item) {
+  private Stream<PersonId> guests(MeetingStatus.ItemStanding item, EventTime when) {
+    return Stream.concat(item.invited().stream(), reviewers(item, when));
+  }
+
+  private Stream<PersonId> reviewers(MeetingStatus.ItemStanding item, EventTime when) {
     return Stream.ofNullable(bodyFile.cases().get(item.caseId()))
         .flatMap(
             summary ->
-                summary.reviewers().apply(item, meeting.startsAt()).stream()
+                summary.reviewers().apply(item, when).stream()
                     .filter(person -> !summary.excluded().contains(person)));
   }
 

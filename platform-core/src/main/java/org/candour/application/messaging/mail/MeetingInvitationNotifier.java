@@ -62,7 +62,11 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     if (status.isEmpty() || (status.get().cancelled() && !changed)) {
       return;
     }
-    List<PersonId> expected = new Invitees(bodyFile, status.get()).people();
+    Invitees invitees = new Invitees(bodyFile, status.get());
+    List<PersonId> expected =
+        invitees.people().stream()
+            .filter(person -> !invitees.isFormerReviewer(person, context.now()))
+            .toList();
     Map<PersonId, InvitationRevision> latest = latest(messages(body, meeting));
     int changes = changes(meeting, journal.entries());
     Set<PersonId> people = new LinkedHashSet<>(expected);
