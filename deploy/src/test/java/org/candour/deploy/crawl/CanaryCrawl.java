@@ -26,6 +26,7 @@ final class CanaryCrawl {
 
   private static final Pattern TITLE = Pattern.compile("(?s)<head>.*?<title>([^<]*)");
   private static final Pattern PUBLIC_LINK = Pattern.compile("href=\"(/public/[^\"#]+)");
+  private static final Pattern ENTRY_LINK = Pattern.compile("href=\"(/p/[^\"]+/history/\\d+)\"");
 
   /** Text that is held outside any case, and that a subject access request must still find. */
   private static final List<Canary> OUTSIDE_CASES =
@@ -155,10 +156,29 @@ final class CanaryCrawl {
     if (response.isSuccessful()) {
       answered.add(route.what());
       checkTitle(url, response);
+      if (route.template().endsWith("{reference}/history")) {
+        readEntries(role, response);
+      }
     } else if (response.status() >= 500 || response.status() == 429) {
       problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
     }
     return response.isSuccessful();
+  }
+
+  /** Opens every entry that a History lists for this role. */
+  private void readEntries(Role role, CrawlResponse history) {
+    List<String> links =
+        ENTRY_LINK.matcher(history.body()).results().map(link -> link.group(1)).distinct().toList();
+    if (role == Role.UNIT && history.status() == 200 && links.isEmpty()) {
+      problems.add("ERROR: the crawl finds no link to an entry in a History");
+    }
+    for (String url : links) {
+      CrawlResponse entry = send(role, CrawlRequest.get(CanaryRoutes.ENTRY_PAGE, url));
+      checkTitle(url, entry);
+      if (entry.status() != 200) {
+        problems.add("ERROR: " + role + " gets " + entry.status() + " from " + url);
+      }
+    }
   }
 
   private List<String> urlsOf(CrawlEndpoint route) {
@@ -283,9 +303,20 @@ final class CanaryCrawl {
     }
     if (role == Role.UNIT && words.storedCanaries().contains(Canary.SUBJECT_NAME)) {
       send(role, referredBefore(words.word(Canary.SUBJECT_NAME)));
+      searchHelp(role, words.word(Canary.SUBJECT_NAME));
     }
     if (role == Role.RESPONDENT && words.storedCanaries().contains(Canary.RETURN_FILE)) {
       mustFind(role, Canary.RETURN_FILE, words.wordInFile(Canary.RETURN_FILE));
+    }
+  }
+
+  /** Someone may type a name into Help's search. It must stay out of the title and the log. */
+  private void searchHelp(Role role, String name) {
+    String url = "/help?q=" + name;
+    CrawlResponse results = send(role, CrawlRequest.get("GET /help", url));
+    checkTitle(url, results);
+    if (!results.contains(name)) {
+      problems.add("ERROR: Help does not search for what " + role + " types");
     }
   }
 

@@ -14,11 +14,15 @@ record CanaryRoutes(CanaryCase subject) {
           "(?!.*\\{partnership}).*|(/api)?/public/.*|.*\\{partnership}/(policy|drafts|frameworks|templates|proposals"
               + "|sandbox|calendar|closure-days|callbacks|refer|referral-forms|document-templates|duties)\\b.*");
 
+  /** The page of one entry, which has the answers that a case's History leaves out. */
+  static final String ENTRY_PAGE = "GET /p/{partnership}/cases/{reference}/history/{place}";
+
   /** The routes that together return everything that is stored, in each of its forms. */
   private static final Set<String> MAIN_CHANNELS =
       Set.of(
           "GET /p/{partnership}/cases/{reference}",
           "GET /p/{partnership}/cases/{reference}/history",
+          ENTRY_PAGE,
           "GET /p/{partnership}/overview",
           "getCase",
           "getJournal",
