@@ -8,9 +8,9 @@
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
   organisations:
-    - { agency: education, name: Tansy Park Academy }
-    - { agency: general-practice, name: Willow Bridge Surgery }
-    - { agency: general-practice, name: Harbourlight Care (fictional) }
+    - { agency: education, name: Tansy Park Academy (fictional) }
+    - { agency: general-practice, name: Willow Bridge Surgery (fictional) }
+    - { agency: other-organisations, name: Harbourlight Care (fictional) }
     - { agency: childrens-homes, name: Fernhill Fostering (fictional) }
   people:
     - { id: grace-adeyemi, name: Grace Adeyemi, agency: mkcc, posts: [mk-together-team] }
@@ -33,8 +33,8 @@
     - { id: leon-baptiste, name: Leon Baptiste, agency: tvp, seats: [delivery/police, assurance/police] }
     - { id: amara-quinn, name: Amara Quinn, agency: mkcc, seats: [delivery/council-adults, assurance/council-adults] }
     - { id: dev-sandhu, name: Dev Sandhu, agency: icb, seats: [delivery/health] }
-    - { id: nina-calloway, name: Nina Calloway, agency: org-1, listed as: Tansy Park Academy }
-    - { id: sunil-mehra, name: Sunil Mehra, agency: org-2, listed as: Willow Bridge Surgery }
+    - { id: nina-calloway, name: Nina Calloway, agency: org-1, listed as: Tansy Park Academy (fictional) }
+    - { id: sunil-mehra, name: Sunil Mehra, agency: org-2, listed as: Willow Bridge Surgery (fictional) }
     - { id: gareth-lowe, name: Gareth Lowe, agency: tvp, posts: [police-area-commander] }
     - { id: anita-desai, name: Anita Desai, agency: mkcc, seats: [csp/council] }
     - { id: fergus-bell, name: Fergus Bell, agency: icb, seats: [csp/health] }
@@ -82,7 +82,7 @@
 - partnership: kent
   address: "Partnership Team\n4 Example Road\nMaidstone"
   organisations:
-    - { agency: education, name: Hopfield Primary School }
+    - { agency: education, name: Hopfield Primary School (fictional) }
     - { agency: general-practice, name: Oast Lane Surgery (fictional) }
     - { agency: community-health, name: Saltmarsh Care (fictional) }
   people:
@@ -95,4 +95,4 @@
     - { id: hannah-frost, name: Hannah Frost, agency: kent-police, posts: [detective-chief-inspector, practice-review-contact] }
     - { id: samuel-osei, name: Samuel Osei, agency: icb, posts: [designated-doctor] }
     - { id: rachel-tan, name: Rachel Tan, agency: icb, posts: [designated-nurse, practice-review-contact] }
-    - { id: joanna-reeve, name: Joanna Reeve, agency: org-1, listed as: Hopfield Primary School }
+    - { id: joanna-reeve, name: Joanna Reeve, agency: org-1, listed as: Hopfield Primary School (fictional) }

@@ -22,6 +22,7 @@ changes: >-
   A rapid review that chooses a Collaborative Learning Exercise now opens one. We assume that the chair of the Review Group need not accept it again.
   The involved agencies can be asked to check the facts in a full review's draft report.
   An audit's proposed actions start when its findings and action plan are agreed.
+  Organisations that the arrangements do not name, such as care providers, are also expected to cooperate, so they have an agency.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -80,6 +81,7 @@ agencies:
   nhs-england: { name: NHS England }
   parish-councils: { name: Town and parish councils }
   childrens-homes: { name: Children's homes and fostering agencies }
+  other-organisations: { name: Other organisations }
   other-areas: { name: Other areas, is: outside-partnership }
 
 posts:

@@ -53,7 +53,7 @@ class DemoStartIT {
       assertThat(
               body(request(service, "/sign-in/people"))
                   .lines()
-                  .filter(line -> !line.contains("(fictional)")))
+                  .filter(line -> !line.contains("(fictional): ")))
           .containsExactlyElementsOf(listedAtFirst.lines().toList());
     }
   }

@@ -144,8 +144,10 @@ class UnconfirmedNilReturnTest {
         .contains("joanna", "question")
         .doesNotContain("Search your records again", "Ruben");
     assertThat(onTheTab()).isEqualTo("Unconfirmed nil return");
-    assertThat(report()).contains("The nil return from Hopfield Primary School is unconfirmed");
-    assertThat(pack()).contains("The nil return from Hopfield Primary School is unconfirmed");
+    assertThat(report())
+        .contains("The nil return from Hopfield Primary School (fictional) is unconfirmed");
+    assertThat(pack())
+        .contains("The nil return from Hopfield Primary School (fictional) is unconfirmed");
     assertThat(CaseSubject.of(demo.view(SCHOOL, reference).assessment().facts()).names())
         .contains("Ruben Tollhurst");
     AgencyQuestion question = questions(SCHOOL).get(0);
