@@ -40,6 +40,8 @@
     - { by: diane-whitlock, attach: Rapid review report.docx, review: review-1, step: outcome-to-panel, document: outside_report, says: [A fictional report that the partners approved by email.], when: T-138 12:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-138 12:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: others-informed, happened: T-138 14:30 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: minutes-confirmed, happened: T-136 09:30 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: panel-responded, happened: T-124 11:00, answers: { panel-response: agrees, panel-feedback: "In this fictional reply, the Panel agrees that no local review is needed." } }
 
 - partnership: wrenfield
   what: the partners decided in time that no review was needed

@@ -17,18 +17,18 @@ mk-together:
       - { by: grace-adeyemi, do: record-finding, review: review-1, text: "A person was discharged from hospital twice without a plan for care at home.", themes: [discharge, whole-family], repeated: true, happened: T-20 10:00 }
   - what: a bulletin that some agencies have shared
     lines:
-      - { by: grace-adeyemi, matter: partnership-bulletin, answers: { title: Safe discharge from hospital } }
+      - { by: grace-adeyemi, matter: partnership-bulletin, answers: { title: Safe discharge from hospital }, when: T-6 10:00 }
       - { by: grace-adeyemi, attach: Safe discharge.pdf, review: review-1, step: bulletin-sent, says: ["Safe discharge: three checks", "Has care at home restarted?", "Does the family know the day and time?", "Who will ring tomorrow?"] }
       - { by: grace-adeyemi, do: prepare-release, review: review-1, step: bulletin-sent, title: Three checks before anyone who lives alone goes home, themes: [discharge], summary: "Two fictional reviews found that people left hospital before their care at home was ready. Before a discharge, confirm that care has restarted, tell the family, and agree who will ring the next day." }
-      - { by: grace-adeyemi, do: submit-release, review: review-1, step: bulletin-sent, checker: susan-bright }
-      - { by: susan-bright, do: confirm-release, review: review-1, step: bulletin-sent }
-      - { by: grace-adeyemi, do: publish-release, review: review-1, step: bulletin-sent }
-      - { by: grace-adeyemi, do: confirm-shared, agency: mkcc, "on": P0D, briefed: "All adult social workers, at team meetings." }
-      - { by: grace-adeyemi, do: confirm-shared, agency: icb, "on": P0D, briefed: "Continuing healthcare assessors, by email and in supervision." }
-      - { by: grace-adeyemi, do: confirm-shared, agency: tvp, "on": P0D, briefed: "Neighbourhood officers, at shift briefings." }
-      - { by: grace-adeyemi, do: confirm-shared, agency: mkuh, "on": P0D, briefed: "Ward managers and discharge co-ordinators, at the safety huddle." }
-      - { by: grace-adeyemi, do: confirm-shared, agency: org-1, "on": P0D, briefed: "The safeguarding team, at its weekly meeting." }
-      - { by: grace-adeyemi, do: confirm-shared, agency: org-2, "on": P0D, briefed: "All clinicians, at the practice meeting." }
+      - { by: grace-adeyemi, do: submit-release, review: review-1, step: bulletin-sent, checker: susan-bright, when: T-6 15:00 }
+      - { by: susan-bright, do: confirm-release, review: review-1, step: bulletin-sent, when: T-5 09:30 }
+      - { by: grace-adeyemi, do: publish-release, review: review-1, step: bulletin-sent, when: T-5 11:00 }
+      - { by: grace-adeyemi, do: confirm-shared, agency: mkcc, "on": $that-day, briefed: "All adult social workers, at team meetings.", when: T-3 14:00 }
+      - { by: grace-adeyemi, do: confirm-shared, agency: icb, "on": $that-day, briefed: "Continuing healthcare assessors, by email and in supervision." }
+      - { by: grace-adeyemi, do: confirm-shared, agency: tvp, "on": $that-day, briefed: "Neighbourhood officers, at shift briefings.", when: T-2 11:00 }
+      - { by: grace-adeyemi, do: confirm-shared, agency: mkuh, "on": $that-day, briefed: "Ward managers and discharge co-ordinators, at the safety huddle." }
+      - { by: grace-adeyemi, do: confirm-shared, agency: org-1, "on": $that-day, briefed: "The safeguarding team, at its weekly meeting.", when: T-1 15:00 }
+      - { by: grace-adeyemi, do: confirm-shared, agency: org-2, "on": $that-day, briefed: "All clinicians, at the practice meeting." }
 
 dudley:
   - what: findings on self-neglect
@@ -45,8 +45,8 @@ dudley:
       - { by: angela-dunn, do: name-attendee, agency: west-midlands-police, name: Carla Whitby, role: auditor }
   - what: a course whose participants have been surveyed
     lines:
-      - { by: tessa-crane, matter: multi-agency-course, answers: { title: Self-neglect and mental capacity, course-completed-on: P3M2D } }
-      - { by: tessa-crane, do: link-findings, review: review-1, theme: self-neglect }
+      - { by: tessa-crane, matter: multi-agency-course, answers: { title: Self-neglect and mental capacity, course-completed-on: P3M7D }, when: T-55 10:00 }
+      - { by: tessa-crane, do: link-findings, review: review-1, theme: self-neglect, when: T-9 11:00 }
       - by: tessa-crane
         do: add-participants
         review: review-1
@@ -61,8 +61,9 @@ dudley:
           Hugo Lamb, hugo.lamb@example.org, team3.manager@example.org
           Iris Tan, iris.tan@example.org, team4.manager@example.org
           Jack Birtle, jack.birtle@example.org, team5.manager@example.org
-      - { by: tessa-crane, do: send-survey, review: review-1, audience: participants }
+      - { by: tessa-crane, do: send-survey, review: review-1, audience: participants, when: T-1 09:00 }
       - by: tessa-crane
+        when: T-1 15:30
         replies:
           - { knowledge: a-lot, practice: a-lot, example: I now record why I think a person has capacity. }
           - { knowledge: a-lot, practice: a-little }

@@ -1,5 +1,6 @@
 # The demo's public referrals, as the REST API takes them. One with "add" joins the case about the same person. Everyone named is fictional.
 - partnership: dudley
+  when: T-1 10:20
   referral:
     type: safeguarding-adult-review
     referrer: { name: Joanne Penhale, organisation: Larch House care home (demo), email: joanne.penhale@example.org, telephone: 01632 960 555 }
@@ -18,6 +19,7 @@
       care-needs: true
       working-concern: true
 - partnership: dudley
+  when: T-1 14:40
   add:
     people:
       - { person: person-0, as: existing, member: subject }

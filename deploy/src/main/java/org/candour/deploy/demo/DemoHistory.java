@@ -26,16 +26,22 @@ import org.candour.domain.time.LondonTime;
  */
 record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
 
-  /** Throws if a row is not imported. */
+  /** Before the scrutineer's audits, whose reports count imported referrals too. */
+  private static final String IMPORTED = "T-5 14:00";
+
+  /** Plans the import of history, which throws if a row is left out, and the scrutineer's work. */
+  void plan(PartnershipId partnership, DemoTimeline timeline) {
+    JsonNode data = DemoDataFiles.read("history");
+    for (JsonNode own : DemoDataFiles.itemsOf(partnership, data.path("partnerships"))) {
+      timeline.at(IMPORTED, () -> importHistory(data, own, timeline.dates().today()));
+    }
+    new DemoScrutiny(casework.scrutinyAudits(), casework.cases(), casework.partnerships(), timeline)
+        .seed(partnership);
+  }
+
+  /** Opens the partnership if it is fictional, and adds its decisions. Throws if refused. */
   void seed(PartnershipId partnership) {
     DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("fictional")).forEach(this::open);
-    JsonNode data = DemoDataFiles.read("history");
-    DemoDataFiles.itemsOf(partnership, data.path("partnerships"))
-        .forEach(own -> importHistory(data, own));
-    // An audit's report counts imported referrals too.
-    new DemoScrutiny(
-            casework.scrutinyAudits(), casework.cases(), casework.partnerships(), casework::now)
-        .seed(partnership);
     runScripts(partnership, DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("decisions")));
   }
 
@@ -81,9 +87,10 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
         casework.people().execute(manager, command, CommandOptions.now()));
   }
 
-  private void importHistory(JsonNode data, JsonNode own) {
+  private void importHistory(JsonNode data, JsonNode own, LocalDate firstStart) {
     Caller manager = manager(new PartnershipId(own.path("partnership").asText()));
-    new DemoHistoryTables(data, own, manager.framework(), LondonTime.dayOf(casework.now()))
+    new DemoHistoryTables(
+            data, own, manager.framework(), LondonTime.dayOf(casework.now()), firstStart)
         .files()
         .forEach(
             (contents, file) -> {

@@ -30,6 +30,7 @@ final class DemoHistoryTables {
   private final String failings;
   private final Framework framework;
   private final LocalDate today;
+  private final LocalDate firstStart;
   private final Random random;
   private final List<List<String>> tracker =
       table(
@@ -64,13 +65,17 @@ final class DemoHistoryTables {
    * Invents the history. The same partnership always gets the same one.
    *
    * @param own the partnership's part of {@code data}
+   * @param today the day of the import
+   * @param firstStart the day on which the demo is first seen
    */
-  DemoHistoryTables(JsonNode data, JsonNode own, Framework framework, LocalDate today) {
+  DemoHistoryTables(
+      JsonNode data, JsonNode own, Framework framework, LocalDate today, LocalDate firstStart) {
     this.data = data;
     this.record = own.path("record");
     this.failings = own.path("failings").asText();
     this.framework = framework;
     this.today = today;
+    this.firstStart = firstStart;
     this.random = new Random(own.path("partnership").asText().hashCode());
     new DemoPastReview.Generator(data, own, framework, today, random)
         .all().stream().filter(review -> review.ended().isBefore(today)).forEach(this::add);
@@ -161,7 +166,10 @@ final class DemoHistoryTables {
     Optional<LocalDate> checked =
         done.map(day -> day.plusMonths(MONTHS_TO_CHECK)).filter(today::isAfter);
     String effect = randomEffect();
-    boolean failed = finished.isAfter(due) || (checked.isPresent() && effect.equals(UNCHANGED));
+    boolean failed =
+        finished.isAfter(due)
+            || (done.isEmpty() && due.isBefore(firstStart))
+            || (checked.isPresent() && effect.equals(UNCHANGED));
     plan.add(
         List.of(
             review.reference(),

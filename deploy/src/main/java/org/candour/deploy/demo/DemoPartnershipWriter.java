@@ -84,28 +84,30 @@ public class DemoPartnershipWriter {
     DemoSeeder seeder =
         new DemoSeeder(config, provisioner, casework, documents, clock, Optional.of(past));
 
+    DemoHistory history = new DemoHistory(provisioner, casework, seeder);
+    history.plan(partnership, past);
+    new DemoReports(casework.matters(), casework.periodReports(), past, attachments)
+        .seed(partnership);
+
     past.begin();
     List<String> stoppedEarly = new ArrayList<>();
-    boolean bundled = provisioner.bundled().contains(partnership);
-    if (bundled) {
+    if (provisioner.bundled().contains(partnership)) {
+      TenantUser manager = new TenantUser(partnership, seeder.manager(partnership).person());
+      past.at(
+          DemoPublicReferrals.TURNED_ON,
+          () -> DemoPrivacyNotice.seed(casework.privacyNotices(), manager));
+      new DemoPublicReferrals(
+              casework.referralInbox(),
+              casework.lists(),
+              new PublicReferralService(nested, cache, clock, files),
+              past)
+          .seed(manager);
       stoppedEarly.addAll(seeder.open(partnership));
       stoppedEarly.addAll(seeder.addAudits(partnership));
+      stoppedEarly.addAll(seeder.addLearning(partnership));
     }
     try {
-      new DemoHistory(provisioner, casework, seeder).seed(partnership);
-      if (bundled) {
-        stoppedEarly.addAll(seeder.addLearning(partnership));
-        TenantUser manager = new TenantUser(partnership, seeder.manager(partnership).person());
-        DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
-        new DemoPublicReferrals(
-                casework.referralInbox(),
-                casework.lists(),
-                new PublicReferralService(nested, cache, clock, files),
-                clock)
-            .seed(manager);
-      }
-      new DemoReports(casework.matters(), casework.periodReports(), clock, attachments, seeder)
-          .seed(partnership);
+      history.seed(partnership);
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
     }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,8 +23,9 @@ import org.candour.domain.time.LondonTime;
  * <p>A line's time is its {@code happened} or {@code when}, or else that of the line before. Cases
  * share the journals of their groups, whose times may only rise, so the lines of all scripts are
  * merged by time. The cases are opened first, in the scripts' order, which numbers and lists them.
+ * Other work is merged with the lines.
  */
-final class DemoPast {
+final class DemoPast implements DemoTimeline {
   private static final Duration SETTING_UP = Duration.ofDays(7);
   private static final Duration BETWEEN_LINES = Duration.ofSeconds(20);
 
@@ -32,6 +34,10 @@ final class DemoPast {
   private final List<JsonNode> scripts;
   private final List<Line> lines = new ArrayList<>();
   private final Set<JsonNode> played = new HashSet<>();
+  private final List<Step> otherWork = new ArrayList<>();
+
+  /** Something to do. Its time is empty if it belongs to today. */
+  private record Step(Optional<Instant> time, Runnable work) {}
 
   /** A line of a script. Its time is empty if it belongs to today. */
   private record Line(JsonNode script, int index, Optional<Instant> time) {
@@ -108,44 +114,66 @@ final class DemoPast {
         .ifPresent(first -> clock.putBackTo(first.minus(SETTING_UP)));
   }
 
-  /** Runs every line, and returns to the present. Returns why any script stopped early. */
+  @Override
+  public DemoScriptDates dates() {
+    return dates;
+  }
+
+  @Override
+  public void at(String when, Runnable work) {
+    otherWork.add(new Step(dates.pastTime(when), work));
+  }
+
+  /** Does everything, and returns to the present. Returns why anything stopped early. */
   List<String> play(Function<DemoScriptDates, DemoScriptRunner> newRunner) {
     IdentityHashMap<JsonNode, DemoScriptRunner> running = new IdentityHashMap<>();
     scripts.forEach(script -> running.put(script, newRunner.apply(dates)));
     List<String> stoppedEarly = new ArrayList<>();
-    Instant free = Instant.MIN;
-    for (Line line : inOrder()) {
-      DemoScriptRunner runner = running.get(line.script());
-      if (runner == null) {
-        continue;
-      }
-      if (line.time().isEmpty()) {
-        clock.returnToPresent();
-      } else if (line.opensCase()) {
-        clock.putBackTo(line.time().get());
+    List<Step> steps = new ArrayList<>();
+    for (Line line : lines) {
+      Runnable work = () -> run(line, running).ifPresent(stoppedEarly::add);
+      if (line.opensCase()) {
+        line.time().ifPresentOrElse(clock::putBackTo, clock::returnToPresent);
+        work.run();
       } else {
-        Instant time = line.time().get();
-        free = (time.isAfter(free) ? time : free).plus(BETWEEN_LINES);
-        clock.putBackTo(free);
+        steps.add(new Step(line.time(), work));
+      }
+    }
+    steps.addAll(otherWork);
+    steps.sort(Comparator.comparing(step -> step.time().orElse(Instant.MAX)));
+    Instant free = Instant.MIN;
+    for (Step step : steps) {
+      if (step.time().isEmpty()) {
+        clock.returnToPresent();
+      } else {
+        Instant time = step.time().get();
+        clock.putBackTo((time.isAfter(free) ? time : free).plus(BETWEEN_LINES));
       }
       try {
-        runner.runOnTime(line.content(), line.index() + 1);
-      } catch (IllegalStateException e) {
-        stoppedEarly.add(line.script().path("what").asText() + ": " + e.getMessage());
-        running.remove(line.script());
+        step.work().run();
+      } catch (IllegalStateException | NoSuchElementException e) {
+        stoppedEarly.add("the work of " + clock.instant() + ": " + e.getMessage());
       }
+      free = clock.instant();
     }
     clock.returnToPresent();
     played.addAll(scripts);
     return stoppedEarly;
   }
 
-  private List<Line> inOrder() {
-    Stream<Line> rest =
-        lines.stream()
-            .filter(line -> !line.opensCase())
-            .sorted(Comparator.comparing(line -> line.time().orElse(Instant.MAX)));
-    return Stream.concat(lines.stream().filter(Line::opensCase), rest).toList();
+  /** Runs a line unless its script has stopped. Returns the reason if it stops the script. */
+  private static Optional<String> run(
+      Line line, IdentityHashMap<JsonNode, DemoScriptRunner> running) {
+    DemoScriptRunner runner = running.get(line.script());
+    try {
+      if (runner != null) {
+        runner.runOnTime(line.content(), line.index() + 1);
+      }
+      return Optional.empty();
+    } catch (IllegalStateException e) {
+      running.remove(line.script());
+      return Optional.of(line.script().path("what").asText() + ": " + e.getMessage());
+    }
   }
 
   boolean hasPlayed(JsonNode script) {

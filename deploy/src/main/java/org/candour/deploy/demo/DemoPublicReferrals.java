@@ -2,7 +2,6 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.api.cases.CaseCommandParser;
@@ -15,47 +14,50 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.worklist.ListService;
-import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.time.LondonTime;
 
 /** Turns on a demo partnership's public referral form, and sends its referrals. */
 record DemoPublicReferrals(
     ReferralInboxService inbox,
     ListService lists,
     PublicReferralService referrals,
-    InstantSource clock) {
+    DemoTimeline timeline) {
+  static final String TURNED_ON = "T-20 11:00";
+
   void seed(TenantUser manager) {
-    DemoScriptRunner.requireSuccess(inbox.turn(manager, true, CommandOptions.now()));
-    String partnership = manager.partnership().value();
+    timeline.at(
+        TURNED_ON,
+        () -> DemoScriptRunner.requireSuccess(inbox.turn(manager, true, CommandOptions.now())));
     for (JsonNode item :
         DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read("public-referrals"))) {
-      Framework framework = referrals.form(partnership).orElseThrow().framework();
-      var dates =
-          new DemoScriptDates(
-              LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
-      JsonRequest json =
-          JsonRequest.of((ObjectNode) dates.resolve(item.path("referral"), Map.of()));
-      ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
-      json.validate();
-      if (item.get("add") instanceof ObjectNode add) {
-        for (ListRows.CaseRow earlier :
-            lists
-                .referredBefore(manager, new Facts(referral.facts()).meaning(framework.meanings()))
-                .stream()
-                .limit(1)
-                .toList()) {
-          JsonRequest choices = JsonRequest.of(add.deepCopy().put("case", earlier.reference()));
-          DemoScriptRunner.requireSuccess(
-              inbox.execute(
-                  manager,
-                  AddReferralParser.parse(send(partnership, referral), choices),
-                  CommandOptions.now()));
-        }
-      } else {
-        send(partnership, referral);
+      timeline.at(item.path("when").asText(), () -> receive(manager, item));
+    }
+  }
+
+  private void receive(TenantUser manager, JsonNode item) {
+    String partnership = manager.partnership().value();
+    Framework framework = referrals.form(partnership).orElseThrow().framework();
+    JsonRequest json =
+        JsonRequest.of((ObjectNode) timeline.dates().resolve(item.path("referral"), Map.of()));
+    ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
+    json.validate();
+    if (item.get("add") instanceof ObjectNode add) {
+      for (ListRows.CaseRow earlier :
+          lists
+              .referredBefore(manager, new Facts(referral.facts()).meaning(framework.meanings()))
+              .stream()
+              .limit(1)
+              .toList()) {
+        JsonRequest choices = JsonRequest.of(add.deepCopy().put("case", earlier.reference()));
+        DemoScriptRunner.requireSuccess(
+            inbox.execute(
+                manager,
+                AddReferralParser.parse(send(partnership, referral), choices),
+                CommandOptions.now()));
       }
+    } else {
+      send(partnership, referral);
     }
   }
 

@@ -1,8 +1,8 @@
 package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.InstantSource;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
@@ -18,27 +18,23 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 
 /** Starts last year's annual reports in the demo. They draw on its history, so they follow it. */
 record DemoReports(
     MatterService matters,
     PeriodReportService reports,
-    InstantSource clock,
-    AttachmentService attachments,
-    DemoSeeder seeder) {
+    DemoTimeline timeline,
+    AttachmentService attachments) {
 
   private static final int DAYS_TO_WRITE = 21;
+  private static final String OPENED = "T-4 09:30";
+  private static final String WRITTEN = "T-2 14:00";
+  private static final String SENT = "T-1 16:00";
 
-  /** Throws if anything is refused. */
+  /** Plans the work on each report, which throws if it is refused. */
   void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
-    JsonNode scripts = data.path("records").path(partnership.value());
-    List<String> refused = scripts.isEmpty() ? List.of() : seeder.runScripts(partnership, scripts);
-    if (!refused.isEmpty()) {
-      throw new IllegalStateException(String.join(" ", refused));
-    }
     DemoDataFiles.itemsOf(partnership, data.path("reports"))
         .forEach(report -> seed(report, data.path("texts")));
   }
@@ -48,7 +44,21 @@ record DemoReports(
         new TenantUser(
             new PartnershipId(report.path("partnership").asText()),
             new PersonId(report.path("by").asText()));
-    LocalDate due = LondonTime.dayOf(clock.instant()).plusDays(DAYS_TO_WRITE);
+    LocalDate due = timeline.dates().today().plusDays(DAYS_TO_WRITE);
+    List<ReportKey> opened = new ArrayList<>();
+    at(OPENED, () -> opened.add(open(unit, report, due)));
+    at(WRITTEN, () -> opened.forEach(key -> draft(unit, key, report, texts, due)));
+    if (report.path("sent").asBoolean()) {
+      at(SENT, () -> opened.forEach(key -> send(unit, key)));
+    }
+  }
+
+  /** Last year's report cannot be begun until that year has ended. */
+  private void at(String when, Runnable work) {
+    timeline.at(timeline.dates().isInThisFinancialYear(when) ? when : "T+0", work);
+  }
+
+  private ReportKey open(TenantUser unit, JsonNode report, LocalDate due) {
     Outcome<CaseView> opened =
         matters.open(
             unit,
@@ -61,8 +71,13 @@ record DemoReports(
             CommandOptions.now());
     DemoScriptRunner.requireSuccess(opened);
 
-    ReportKey key =
-        reports.keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference()).orElseThrow();
+    return reports
+        .keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference())
+        .orElseThrow();
+  }
+
+  private void draft(
+      TenantUser unit, ReportKey key, JsonNode report, JsonNode texts, LocalDate due) {
     report.path("writes").forEach(section -> write(unit, key, section.asText(), texts));
     report
         .path("written by")
@@ -81,9 +96,10 @@ record DemoReports(
                     key,
                     new PeriodReportCommand.RequestSection(
                         section, new PersonId(person.asText()), due)));
-    if (report.path("sent").asBoolean()) {
-      DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments, CommandOptions.now()));
-    }
+  }
+
+  private void send(TenantUser unit, ReportKey key) {
+    DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments, CommandOptions.now()));
   }
 
   private void execute(TenantUser user, ReportKey key, PeriodReportCommand command) {

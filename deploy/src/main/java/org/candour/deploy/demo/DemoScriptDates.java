@@ -55,7 +55,7 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
       return today.minus(Period.parse(text)).toString();
     }
     if (text.equals("$last-year")) {
-      return ReportPeriod.containing(today, Month.APRIL, ReportPeriod.YEAR).previous().label();
+      return financialYear(today).previous().label();
     }
     return text.startsWith("$") ? named.getOrDefault(text, text) : text;
   }
@@ -70,6 +70,16 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
     return Optional.of(workingDays(Integer.parseInt(relative.group(1))))
         .filter(today::isAfter)
         .map(day -> LondonTime.at(day, time));
+  }
+
+  /** Returns whether a relative time is later than the last financial year. */
+  boolean isInThisFinancialYear(String text) {
+    LocalDate day = pastTime(text).map(LondonTime::dayOf).orElse(today);
+    return financialYear(day).equals(financialYear(today));
+  }
+
+  private static ReportPeriod financialYear(LocalDate day) {
+    return ReportPeriod.containing(day, Month.APRIL, ReportPeriod.YEAR);
   }
 
   private LocalDate workingDays(int count) {

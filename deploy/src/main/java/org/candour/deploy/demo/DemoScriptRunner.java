@@ -42,6 +42,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.commission.Commission;
 
 /**
@@ -50,9 +51,10 @@ import org.candour.engine.commission.Commission;
  * <p>Each line is a REST API request body plus {@code by}, the acting user. {@code refer} opens the
  * case, {@code case of} finds an existing one by name, {@code matter} opens a matter, {@code call}
  * calls a meeting of a body under the alias {@code as}, and {@code at} names the meeting at which a
- * line happens. Later lines can refer to results as {@code $case} and {@code $item}. {@link
- * DemoScriptActions} handles the other kinds of line. {@code when} dates a line for {@link
- * DemoPast} alone, as {@code happened} does for a line that could also be reported afterwards.
+ * line happens. Later lines can refer to results as {@code $case} and {@code $item}, and to their
+ * own day as {@code $that-day}. {@link DemoScriptActions} handles the other kinds of line. {@code
+ * when} dates a line for {@link DemoPast} alone, as {@code happened} does for a line that could
+ * also be reported afterwards.
  */
 final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Casework casework;
@@ -107,6 +109,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
 
   private void runNumbered(ObjectNode line, int number) {
     line.remove("when");
+    variables.put("$that-day", LondonTime.dayOf(casework.now()).toString());
     try {
       run((ObjectNode) dates.resolve(line, variables));
     } catch (RuntimeException e) {

@@ -2,7 +2,6 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Function;
 import org.candour.api.assurance.scrutiny.ScrutinyAuditCommandParser;
@@ -15,34 +14,30 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.partnerships.PartnershipService;
-import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.domain.time.LondonTime;
 
 /** Gives the demo's scrutineer an audit in progress, a submitted one and a diary. */
 record DemoScrutiny(
     ScrutinyAuditService audits,
     CaseService cases,
     PartnershipService partnerships,
-    InstantSource clock) {
+    DemoTimeline timeline) {
 
-  /** Throws if a line is refused. */
+  /** Plans each line for its {@code when}. It throws if it is refused. */
   void seed(PartnershipId partnership) {
     for (JsonNode script : DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("scrutiny"))) {
       TenantUser user = new TenantUser(partnership, new PersonId(script.path("by").asText()));
-      Framework framework = partnerships.caller(user).orElseThrow().framework();
-      DemoScriptDates dates =
-          new DemoScriptDates(
-              LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
-      for (JsonNode line : script.path("lines")) {
-        run(user, framework, (ObjectNode) dates.resolve(line, Map.of()));
+      for (JsonNode written : script.path("lines")) {
+        ObjectNode line = (ObjectNode) timeline.dates().resolve(written, Map.of());
+        line.remove("when");
+        timeline.at(written.path("when").asText(), () -> run(user, line));
       }
     }
   }
 
-  private void run(TenantUser user, Framework framework, ObjectNode line) {
+  private void run(TenantUser user, ObjectNode line) {
 
     CommandOptions now = CommandOptions.now();
     if (line.has("begin")) {
@@ -58,6 +53,7 @@ record DemoScrutiny(
     }
     ScrutinyAuditView audit = audits.workspace(user).orElseThrow().audits().get(0);
     if (line.has("answer")) {
+      Framework framework = partnerships.caller(user).orElseThrow().framework();
       TenantUser unit =
           new TenantUser(user.partnership(), new PersonId(line.remove("answer").asText()));
       DemoScriptRunner.requireSuccess(

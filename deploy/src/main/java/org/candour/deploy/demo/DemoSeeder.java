@@ -40,6 +40,8 @@ public class DemoSeeder {
   /** Ofcom reserves numbers that start with 01632 960 for fiction. */
   private static final int FIRST_TELEPHONE_LINE = 101;
 
+  private static final String CONTACT_DETAILS = "T-1 17:00";
+
   private final Config config;
   private final PartnershipProvisioner provisioner;
   private final Casework casework;
@@ -102,10 +104,12 @@ public class DemoSeeder {
       return List.of();
     }
     addPeople(partnership);
-    List<String> stoppedEarly =
-        new ArrayList<>(playPast(partnership, provisioner.framework(partnership)));
-    stoppedEarly.addAll(runScripts(partnership));
-
+    // Addresses come last, so that no one is emailed about the past.
+    if (past.isPresent()) {
+      past.get().at(CONTACT_DETAILS, () -> addContactDetails(partnership, holders(partnership)));
+      return playPast(partnership, provisioner.framework(partnership));
+    }
+    List<String> stoppedEarly = runScripts(partnership);
     addContactDetails(partnership, holders(partnership));
     return stoppedEarly;
   }

@@ -60,7 +60,12 @@ class DemoContentTest {
 
     demo.provisioner
         .bundled()
-        .forEach(new DemoHistory(demo.provisioner, casework, demo.seeder)::seed);
+        .forEach(
+            partnership -> {
+              DemoHistory history = new DemoHistory(demo.provisioner, casework, demo.seeder);
+              history.plan(partnership, new ImmediateTimeline(demo.clock));
+              history.seed(partnership);
+            });
 
     demo.packPdfs.run("node", true);
     theCase = reference("Kayla Brennan");

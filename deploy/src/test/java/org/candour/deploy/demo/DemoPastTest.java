@@ -3,11 +3,16 @@ package org.candour.deploy.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Values.user;
 
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,6 +20,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.fixture.TestNode;
@@ -184,6 +191,62 @@ class DemoPastTest {
   @FieldSource("REAL")
   void shows_no_real_organisation_failing(TenantUser manager) {
     assertThat(failings(manager)).filteredOn(failing -> !failing.contains("(fictional)")).isEmpty();
+  }
+
+  private static List<LateItem> lateWork(TenantUser manager) {
+    return demo.read(manager, request -> new LateListQuery(request).forReader()).items();
+  }
+
+  @ParameterizedTest
+  @FieldSource("REAL")
+  void leaves_no_work_of_a_real_partnership_waiting_without_a_reason(TenantUser manager) {
+    assertThat(lateWork(manager))
+        .filteredOn(item -> item.delay().isEmpty())
+        .flatMap(LateItem::tasks)
+        .noneMatch(task -> task.standing() == LateItem.Standing.WAITING);
+  }
+
+  @Test
+  void lists_a_care_providers_late_actions_under_no_real_group() {
+    assertThat(lateWork(MK))
+        .filteredOn(item -> item.kind() == LateItem.Kind.ACTION)
+        .map(item -> item.lead().owner())
+        .containsOnly("Other organisations");
+  }
+
+  @Test
+  void marks_every_invented_organisation() {
+    assertThat(DemoDataFiles.read("people").findValues("organisations"))
+        .flatMap(organisations -> organisations.findValuesAsText("name"))
+        .isNotEmpty()
+        .allMatch(name -> name.endsWith("(fictional)"));
+  }
+
+  /** Today has the meetings under way, an audit's concern and two fictional referrals. */
+  @Test
+  void stamps_all_but_todays_work_in_the_office_hours_of_an_earlier_day() throws SQLException {
+    List<String> others = new ArrayList<>();
+    try (Connection connection = demo.installation.database().connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "select distinct concat(partnership, ' ', kind) from journal_entry"
+                    + " where recorded >= '%s' or hour(recorded) not between 7 and 18"
+                        .formatted(TODAY))) {
+      while (rows.next()) {
+        others.add(rows.getString(1));
+      }
+    }
+    assertThat(others)
+        .filteredOn(
+            entry ->
+                !entry.matches("(carrowby|wrenfield) (case-opened|facts-recorded|review-opened)"))
+        .containsOnly(
+            "mk-together arrived",
+            "mk-together chair-taken",
+            "dudley arrived",
+            "dudley chair-taken",
+            "dudley audit-concern-raised");
   }
 
   @Test

@@ -24,7 +24,9 @@ class DemoPublicReferralsTest {
 
       ReferralInboxService inbox = demo.casework.referralInbox();
 
-      new DemoPublicReferrals(inbox, demo.casework.lists(), demo.form, demo.clock).seed(manager);
+      new DemoPublicReferrals(
+              inbox, demo.casework.lists(), demo.form, new ImmediateTimeline(demo.clock))
+          .seed(manager);
       assertThat(
               inbox.list(manager, ReferralInbox.Filter.ACCEPTED, 1).orElseThrow().items().total())
           .as("added to a case")

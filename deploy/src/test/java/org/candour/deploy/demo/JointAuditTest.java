@@ -79,6 +79,7 @@ class JointAuditTest {
             history,
             own.iterator().next(),
             original.caller(manager).framework(),
+            original.clock.today(),
             original.clock.today())
         .files()
         .forEach(

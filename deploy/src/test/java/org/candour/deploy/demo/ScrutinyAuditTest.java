@@ -119,7 +119,7 @@ class ScrutinyAuditTest {
                     services.scrutinyAudits(),
                     services.cases(),
                     services.partnerships(),
-                    services::now)
+                    new ImmediateTimeline(services::now))
                 ::seed);
   }
 
