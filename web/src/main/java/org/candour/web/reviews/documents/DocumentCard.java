@@ -3,20 +3,20 @@ package org.candour.web.reviews.documents;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.documents.DocumentView;
-import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.ReviewStatus;
 
 /**
  * One document of a review, with its status.
  *
+ * @param withoutFile what to say if it has no versions
  * @param versions the approved version and the latest; for agencies' documents, the latest of each
  * @param comments how far its comments have come; empty if it has not been circulated
  */
 public record DocumentCard(
-    String name, String href, String owner, List<VersionLine> versions, String comments) {
-  public static DocumentCard of(CaseView view, DocumentView document) {
+    String name, String href, String withoutFile, List<VersionLine> versions, String comments) {
+  public static DocumentCard of(CaseView view, ReviewStatus review, DocumentView document) {
     List<DocumentView.Version> current =
         document.versions().stream()
             .filter(version -> version.status() != DocumentView.Status.REPLACED)
@@ -24,7 +24,7 @@ public record DocumentCard(
     return new DocumentCard(
         document.document().name(),
         DocumentUrls.page(view, document.review(), document.document().id()),
-        awaited(view, document),
+        MissingDocument.describe(review, document.document()),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))
             .toList(),
@@ -45,15 +45,5 @@ public record DocumentCard(
     String answers =
         document.unanswered() == 0 ? "all answered." : document.unanswered() + " not answered.";
     return deadline + " " + Plural.count(count, "comment") + ", " + answers;
-  }
-
-  private static String awaited(CaseView view, DocumentView document) {
-    Step step = document.document().step();
-    boolean doneOutside =
-        view.assessment()
-            .step(document.review(), step.id())
-            .filter(StepStatus::doneOutside)
-            .isPresent();
-    return doneOutside ? "a copy of what was done outside Candour" : step.owner().displayText();
   }
 }

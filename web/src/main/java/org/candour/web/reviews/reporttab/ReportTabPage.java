@@ -69,7 +69,7 @@ public record ReportTabPage(
         ReportSummary.of(view, review).stream().toList(),
         documents.of(review.review()).stream()
             .filter(document -> !isStillDrafted(document, review))
-            .map(document -> DocumentCard.of(view, document))
+            .map(document -> DocumentCard.of(view, review, document))
             .toList());
   }
 
