@@ -84,6 +84,37 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
         : Optional.of(String.join(". ", deadlines));
   }
 
+  /**
+   * Describes each time limit where there is room to do so in full: with the policy's own words for
+   * what starts it, and labelled as local or national if the step has both.
+   */
+  public List<String> deadlinesInFull() {
+    List<TimeLimit> dated = limits().stream().filter(limit -> limit.shape().hasDeadline()).toList();
+    if (dated.isEmpty()) {
+      return List.of(
+          limits().stream().findFirst().map(limit -> limit(limit, true)).orElse(NOT_SET));
+    }
+    boolean both = dated.stream().map(limit -> limit.rule().national()).distinct().count() > 1;
+    return dated.stream()
+        .map(limit -> (both ? origin(limit) : "") + limit(limit, true))
+        .distinct()
+        .toList();
+  }
+
+  private static String origin(TimeLimit limit) {
+    return limit.rule().national() ? "National: " : "Local: ";
+  }
+
+  /** Returns those whose recommendation the step waits for. */
+  public List<String> recommenders() {
+    return StepGraph.links(step).stream()
+        .flatMap(link -> review.step(link.step()).stream())
+        .filter(earlier -> earlier instanceof Step.Decision decision && decision.recommends())
+        .map(earlier -> earlier.owner().name())
+        .distinct()
+        .toList();
+  }
+
   /** A step that is repeated for one of these lists takes its dates from the items. */
   private Optional<String> deadlineOfEachItem() {
     StepItems items = step.items();
@@ -99,7 +130,11 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
 
   /** Describes one of the step's time limits. */
   public String limit(TimeLimit limit) {
-    return Sentence.capitalise(shape(limit.shape()))
+    return limit(limit, false);
+  }
+
+  private String limit(TimeLimit limit, boolean inFull) {
+    return Sentence.capitalise(shape(limit.shape(), inFull))
         + (limit.target() ? " (target)" : "")
         + (limit.onlyWhen().isPresent() ? " (some cases)" : "");
   }
@@ -215,20 +250,20 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
         + "”";
   }
 
-  private String shape(TimeLimitShape shape) {
+  private String shape(TimeLimitShape shape, boolean inFull) {
     if (shape instanceof TimeLimitShape.Within within) {
-      return within(within);
+      return within(within, inFull);
     } else if (shape instanceof TimeLimitShape.Between between) {
-      return between.window().displayText() + " after " + event(between.anchor());
+      return between.window().displayText() + " after " + event(between.anchor(), inFull);
     } else if (shape instanceof TimeLimitShape.Earliest earliest) {
-      return Sentence.or(earliest.of().stream().map(this::within).toList())
+      return Sentence.or(earliest.of().stream().map(each -> within(each, inFull)).toList())
           + ", whichever is first";
     } else if (shape instanceof TimeLimitShape.Ahead ahead) {
-      return amount(ahead.gap().gap()) + " before " + event(ahead.anchor());
+      return amount(ahead.gap().gap()) + " before " + event(ahead.anchor(), inFull);
     } else if (shape instanceof TimeLimitShape.Again again) {
       return again.recurrence().displayText();
-    } else if (shape instanceof TimeLimitShape.SetByCase) {
-      return "set for each case";
+    } else if (shape instanceof TimeLimitShape.SetByCase byCase) {
+      return inFull ? byCase.explanation() : "set for each case";
     }
     return shape.describe(this::quoted).message().replaceFirst("^It ", "").replaceFirst("\\.$", "");
   }
@@ -237,9 +272,9 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     return limit.skippingClosures().displayText();
   }
 
-  private String within(TimeLimitShape.Within within) {
+  private String within(TimeLimitShape.Within within, boolean inFull) {
     Limit limit = within.limit().skippingClosures();
-    String event = event(within.anchor());
+    String event = event(within.anchor(), inFull);
     if (limit.equals(new Days(0)) || (limit instanceof WorkingDays none && none.count() == 0)) {
       boolean named =
           within.anchor() instanceof DeadlineAnchor.NextMeeting
@@ -248,13 +283,13 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     }
     return limit instanceof WorkingDays days
             && days.counting() == CountingConvention.RECEIPT_IS_DAY_1
-        ? "working day " + days.count() + " from " + event
+        ? "working day " + days.count() + (inFull ? ", where day 1 is when " : " from ") + event
         : limit.since(event);
   }
 
-  private String event(DeadlineAnchor anchor) {
+  private String event(DeadlineAnchor anchor, boolean inFull) {
     if (anchor instanceof DeadlineAnchor.Referral) {
-      return "the referral";
+      return inFull ? anchor.name() : "the referral";
     } else if (anchor instanceof DeadlineAnchor.Request) {
       return "the request";
     } else if (anchor instanceof DeadlineAnchor.DelayStart) {
@@ -267,11 +302,13 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
       return "the first meeting of the "
           + framework.body(meeting.body()).map(Body::name).orElse(meeting.body())
           + " after "
-          + event(meeting.after());
+          + event(meeting.after(), inFull);
     } else if (anchor instanceof DeadlineAnchor.FirstOf first) {
-      return "the first of " + Sentence.and(first.events().stream().map(this::event).toList());
+      return "the first of "
+          + Sentence.and(first.events().stream().map(each -> event(each, inFull)).toList());
     } else if (anchor instanceof DeadlineAnchor.LastOf last) {
-      return "the last of " + Sentence.and(last.events().stream().map(this::event).toList());
+      return "the last of "
+          + Sentence.and(last.events().stream().map(each -> event(each, inFull)).toList());
     }
     return anchor.name();
   }

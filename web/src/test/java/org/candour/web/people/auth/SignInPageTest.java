@@ -64,7 +64,10 @@ class SignInPageTest {
             mk ->
                 assertThat(mk)
                     .containsSubsequence(
-                        "Local Case Review Panel", "Not set", "15 working days after the referral"),
+                        "Local Case Review Panel",
+                        "Not set",
+                        "Local: 12 working days",
+                        "National: 15 working days after the referral was received"),
             dudley ->
                 assertThat(dudley)
                     .containsSubsequence(
@@ -73,15 +76,28 @@ class SignInPageTest {
                         "15 working days after the local authority became aware"),
             stockport ->
                 assertThat(stockport)
-                    .containsSubsequence("Learning and Improvement Panel", "Not set", "10 weeks"),
+                    .containsSubsequence(
+                        "Learning and Improvement Panel",
+                        "decides what level",
+                        "Not set",
+                        "10 weeks"),
             itsChair ->
                 assertThat(itsChair)
                     .containsSubsequence(
-                        "Independent Chair", "Does not apply", "Set for each case"),
+                        "Independent Chair",
+                        "On a recommendation from",
+                        "Service Director",
+                        "final decision",
+                        "Does not apply",
+                        "The policy does not set a deadline"),
             kent ->
                 assertThat(kent)
                     .containsSubsequence(
-                        "Rapid Review Group", "Not set", "day 14 from the referral"));
+                        "Rapid Review Group",
+                        "Not set",
+                        "Working day 14, where day 1 is when the notification was received")
+                    .doesNotContain("Local:", "recommendation"));
+    assertThat(Jsoup.parse(html).select("tbody tr:first-child li")).hasSize(2);
   }
 
   @Test
