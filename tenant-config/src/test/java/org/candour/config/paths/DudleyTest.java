@@ -13,23 +13,32 @@ import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.ReportAccess;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.LocalDeadline;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Dudley: a rapid review from the referral to the national Panel's endorsement")
 class DudleyTest {
@@ -204,6 +213,23 @@ class DudleyTest {
         .map(c -> ReviewProgress.of(c.review(), c.now()).clock().orElseThrow())
         .map(clock -> clock.caption() + " " + clock.due())
         .containsExactly("Report due with the national Panel 2026-03-20", "Meeting due 2026-03-19");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2026-03-12, 2026-03-16", "2026-03-19,"})
+  void the_local_date_for_the_report_leads_only_if_it_is_before_the_national_one(
+      String decided, @Nullable LocalDate local) {
+    decide(decided, "cspr");
+    StatutoryClock clock = ReviewProgress.of(path.review(), path.now()).clock().orElseThrow();
+
+    assertThat(LocalDeadline.of(path.review(), clock).map(LondonTime::lastDay))
+        .isEqualTo(Optional.ofNullable(local));
+    assertThat(
+            LocalDeadline.of(
+                path.review().type(),
+                ClockSnapshot.of(clock),
+                new CaseTasks(path.caseFile(), path.assessment()).all()))
+        .isEqualTo(LocalDeadline.of(path.review(), clock));
   }
 
   @Test

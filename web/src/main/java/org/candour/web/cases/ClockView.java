@@ -2,8 +2,10 @@ package org.candour.web.cases;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.StatutoryClock;
@@ -13,6 +15,7 @@ import org.candour.engine.progress.StatutoryClock;
  * are percentages, so the text keeps its size at any width.
  *
  * @param overdue whether a binding due date has passed
+ * @param nationalLimit the day on which the bar ends, if an earlier local date is due; else empty
  * @param labelsFit whether the marks can be drawn side by side; otherwise they are listed
  * @param workings how the due date was calculated
  */
@@ -21,6 +24,7 @@ public record ClockView(
     boolean overdue,
     String caption,
     String due,
+    String nationalLimit,
     List<Cell> cells,
     List<Marker> marks,
     boolean labelsFit,
@@ -49,12 +53,19 @@ public record ClockView(
   public record Marker(String label, String day, String x, String tickEnd, String labelX) {}
 
   public static ClockView of(StatutoryClock clock, Instant now) {
+    return of(clock, Optional.empty(), now);
+  }
+
+  /** Leads with the policy's own deadline, if there is one before the clock ends. */
+  public static ClockView of(StatutoryClock clock, Optional<Instant> localDueBefore, Instant now) {
+    LocalDate today = LondonTime.dayOf(now);
     boolean overdue = clock.passed() && !clock.deadline().target();
     return new ClockView(
         clock.headline(),
         overdue,
         clock.caption(),
-        CaseDates.full(clock.due(), LondonTime.dayOf(now)),
+        CaseDates.full(localDueBefore.map(LondonTime::lastDay).orElse(clock.due()), today),
+        localDueBefore.isPresent() ? CaseDates.full(clock.due(), today) : "",
         cells(clock, overdue),
         markers(clock.marks()),
         clock.marks().stream().mapToDouble(ClockView::width).sum() <= 1,

@@ -14,8 +14,9 @@ import org.candour.engine.tasks.UnheldWork;
  *
  * @param work what the work is, or where
  * @param fix the link that puts it right, if the reader can
+ * @param onlyLearning whether the work is only to pass on learning, which holds up no case
  */
-public record UnheldWarning(String problem, String work, List<Link> fix) {
+public record UnheldWarning(String problem, String work, List<Link> fix, boolean onlyLearning) {
   /** Words the unheld work of a case. */
   public static List<UnheldWarning> of(Caller caller, String reference, List<UnheldWork> unheld) {
     return unheld.stream()
@@ -29,13 +30,20 @@ public record UnheldWarning(String problem, String work, List<Link> fix) {
                     work.items().stream()
                         .map(UnheldWork.Item::name)
                         .distinct()
-                        .collect(Collectors.joining("; "))))
+                        .collect(Collectors.joining("; ")),
+                    work.items().stream()
+                        .allMatch(item -> item.source() == UnheldWork.Source.LEARNING)))
         .toList();
   }
 
   /** Words one owner's line, whose link starts from the given case. */
   public static UnheldWarning of(
-      Caller caller, String reference, TaskOwner owner, boolean invited, String work) {
+      Caller caller,
+      String reference,
+      TaskOwner owner,
+      boolean invited,
+      String work,
+      boolean onlyLearning) {
     String inCase = Urls.inPartnership(caller, "cases", reference);
     if (owner.agency().isPresent()) {
       return new UnheldWarning(
@@ -47,13 +55,15 @@ public record UnheldWarning(String problem, String work, List<Link> fix) {
           List.of(
               Link.to(
                   (invited ? "Add another contact for " : "Add a contact for ") + owner.name(),
-                  inCase + "/contact?organisation=" + Urls.encode(owner.agency().get()))));
+                  inCase + "/contact?organisation=" + Urls.encode(owner.agency().get()))),
+          onlyLearning);
     }
     return new UnheldWarning(
         owner.label()
             + (invited ? ": the invitation has not been accepted yet." : ": no one has this role."),
         work,
-        fillRole(caller, inCase, owner, invited).stream().toList());
+        fillRole(caller, inCase, owner, invited).stream().toList(),
+        onlyLearning);
   }
 
   private static Optional<Link> fillRole(

@@ -23,7 +23,9 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.tasks.LocalDeadline;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -62,8 +64,17 @@ record PackSummary(
         + view.reference()
         + ReviewProgress.of(review, made)
             .clock()
-            .map(clock -> " · " + clock.caption() + " by " + LondonTime.format(clock.due()))
+            .map(clock -> " · " + clock.caption() + " by " + dueDates(clock))
             .orElse("");
+  }
+
+  private String dueDates(StatutoryClock clock) {
+    String end = LondonTime.format(clock.due());
+    return LocalDeadline.of(review, clock)
+        .map(
+            local ->
+                LondonTime.format(LondonTime.lastDay(local)) + " (national limit: " + end + ")")
+        .orElse(end);
   }
 
   /** Other business with nothing to decide and no one asked needs no summary. */

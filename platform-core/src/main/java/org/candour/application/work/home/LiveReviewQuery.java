@@ -24,6 +24,7 @@ import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.LocalDeadline;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
@@ -153,7 +154,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         review.tasks().stream()
             .filter(task -> task.kind() == Task.Kind.RETURN)
             .flatMap(task -> task.dueBefore().stream())
-            .min(Comparator.naturalOrder()));
+            .min(Comparator.naturalOrder()),
+        Optional.ofNullable(request().framework().reviews().get(row.type()))
+            .flatMap(
+                type ->
+                    row.clock().flatMap(clock -> LocalDeadline.of(type, clock, review.tasks()))));
   }
 
   private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {

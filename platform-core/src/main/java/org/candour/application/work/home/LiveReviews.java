@@ -37,6 +37,7 @@ public record LiveReviews(
    * @param overdue whether the home page's headline counts it as overdue
    * @param nextTask what it is waiting for: the caller's own next task if they have one
    * @param returnsDue when the first outstanding return is due
+   * @param localDueBefore the policy's own deadline, if it is earlier than a national clock's
    */
   public record Review(
       String reference,
@@ -47,7 +48,8 @@ public record LiveReviews(
       Optional<MeetingRow> meeting,
       boolean overdue,
       Optional<VisibleTask> nextTask,
-      Optional<Instant> returnsDue) {}
+      Optional<Instant> returnsDue,
+      Optional<Instant> localDueBefore) {}
 
   /** The end of a review's clock. */
   public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}

@@ -17,8 +17,13 @@ public record UnheldWorkQuery(RequestContext request, AccessScope scope) {
   /** The most tasks, actions and replies that are read. Others appear as these are put right. */
   private static final int MOST = 10;
 
-  /** An owner that has no one, and the references of cases in which it has work. */
-  public record Found(TaskOwner owner, boolean invited, List<String> references) {}
+  /**
+   * An owner that has no one, and the references of cases in which it has work.
+   *
+   * @param onlyLearning whether all of that work is to pass on bulletins or invitations
+   */
+  public record Found(
+      TaskOwner owner, boolean invited, List<String> references, boolean onlyLearning) {}
 
   List<Found> find() {
     if (!request.caller().canChangeCases()) {
@@ -52,6 +57,7 @@ public record UnheldWorkQuery(RequestContext request, AccessScope scope) {
     return new Found(
         owner,
         vacancies.isInvited(owner),
-        work.stream().map(TaskRepository.Owed::reference).distinct().sorted().toList());
+        work.stream().map(TaskRepository.Owed::reference).distinct().sorted().toList(),
+        work.stream().allMatch(owed -> owed.source() == UnheldWork.Source.LEARNING));
   }
 }

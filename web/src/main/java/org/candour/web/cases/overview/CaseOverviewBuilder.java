@@ -21,6 +21,7 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.LocalDeadline;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.cases.CaseHeader;
@@ -76,7 +77,11 @@ public record CaseOverviewBuilder(
                 outcome.filter(made -> begun).map(OutcomeView::href).orElse("")),
         outcome.filter(made -> !begun).stream().toList(),
         tasks(review, requests, returns),
-        progress.clock().map(clock -> ClockView.of(clock, now())).stream().toList(),
+        progress
+            .clock()
+            .map(clock -> ClockView.of(clock, LocalDeadline.of(review, clock), now()))
+            .stream()
+            .toList(),
         DelayCard.of(review, view()),
         view().nationalDeadline(review).map(NationalDeadline::message).orElse(""),
         ReferralSummary.of(review, view(), head.base()),

@@ -92,7 +92,8 @@ public record HomePage(
                     found.references().get(0),
                     found.owner(),
                     found.invited(),
-                    "work in " + Sentence.and(found.references())))
+                    "work in " + Sentence.and(found.references()),
+                    found.onlyLearning()))
         .toList();
   }
 

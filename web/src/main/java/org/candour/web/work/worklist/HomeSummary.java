@@ -1,10 +1,12 @@
 package org.candour.web.work.worklist;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.work.home.HomeToday;
+import org.candour.application.work.home.LiveReviews;
 import org.candour.application.work.home.TaskCounts;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
@@ -35,18 +37,30 @@ public record HomeSummary(String headline, String detail, boolean anyLate) {
   private static String nextLimit(HomeToday view) {
     return view.reviews().rows().stream()
         .filter(review -> review.clock().filter(reading -> !reading.passed()).isPresent())
-        .min(Comparator.comparing(review -> review.clock().orElseThrow().clock().dueBefore()))
-        .map(
-            review -> {
-              ClockSnapshot clock = review.clock().orElseThrow().clock();
-              return TaskLine.about(review.subject(), review.reference(), view.caller())
-                  + ": "
-                  + Sentence.uncapitalise(clock.caption())
-                  + " "
-                  + relativeDay(clock.due(), LondonTime.dayOf(view.now()))
-                  + ".";
-            })
+        .min(Comparator.comparing(review -> firstLimit(review, view.now())))
+        .map(review -> limit(review, view))
         .orElse("");
+  }
+
+  private static Instant firstLimit(LiveReviews.Review review, Instant now) {
+    return review
+        .localDueBefore()
+        .filter(now::isBefore)
+        .orElse(review.clock().orElseThrow().clock().dueBefore());
+  }
+
+  private static String limit(LiveReviews.Review review, HomeToday view) {
+    ClockSnapshot clock = review.clock().orElseThrow().clock();
+    LocalDate today = LondonTime.dayOf(view.now());
+    LocalDate first = LondonTime.lastDay(firstLimit(review, view.now()));
+    return TaskLine.about(review.subject(), review.reference(), view.caller())
+        + ": "
+        + Sentence.uncapitalise(clock.caption())
+        + " "
+        + relativeDay(first, today)
+        + (first.isBefore(clock.due())
+            ? " (national limit: " + CaseDates.full(clock.due(), today) + ")."
+            : ".");
   }
 
   private static String relativeDay(LocalDate day, LocalDate today) {

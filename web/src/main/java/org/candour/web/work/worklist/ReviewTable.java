@@ -52,9 +52,16 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
    * @param length the width of the drawing, in the clock's units
    * @param used the width to fill, in the same units
    * @param segmented whether there is room to draw each unit separately
+   * @param nationalLimit the day on which the bar ends, if an earlier local date is due; else empty
    */
   public record Clock(
-      String position, DueLabel due, int length, String used, boolean segmented, String colour) {}
+      String position,
+      DueLabel due,
+      int length,
+      String used,
+      boolean segmented,
+      String colour,
+      String nationalLimit) {}
 
   static ReviewTable of(HomeToday view) {
     LiveReviews reviews = view.reviews();
@@ -82,7 +89,10 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
         progress.stageLabel(),
         delay.isPresent(),
         delay.orElseGet(() -> awaited(review, today)),
-        review.clock().map(reading -> clock(reading, delay.isPresent(), view.now())).stream()
+        review
+            .clock()
+            .map(reading -> clock(reading, review.localDueBefore(), delay.isPresent(), view.now()))
+            .stream()
             .toList(),
         review.overdue()
             && review
@@ -105,19 +115,23 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
         .orElse("");
   }
 
-  private static Clock clock(ClockSnapshot.Reading reading, boolean delayed, Instant now) {
+  private static Clock clock(
+      ClockSnapshot.Reading reading, Optional<Instant> local, boolean delayed, Instant now) {
     ClockSnapshot clock = reading.clock();
-    DueLabel due = DueLabel.of(clock.dueBefore(), clock.target(), Optional.empty(), now);
+    Instant dueBefore = local.orElse(clock.dueBefore());
+    boolean passed = local.map(first -> !now.isBefore(first)).orElse(reading.passed());
+    DueLabel due = DueLabel.of(dueBefore, clock.target(), Optional.empty(), now);
     String missed =
         (clock.target() ? "Target was " : "Was due ")
-            + CaseDates.brief(clock.due(), LondonTime.dayOf(now));
+            + CaseDates.brief(LondonTime.lastDay(dueBefore), LondonTime.dayOf(now));
     return new Clock(
         position(reading, now),
-        reading.passed() ? new DueLabel(missed, due.urgency()) : due,
+        passed ? new DueLabel(missed, due.urgency()) : due,
         clock.length(),
         String.format(Locale.ROOT, "%.2f", reading.elapsed() * clock.length()),
         clock.length() <= MAX_SEGMENTS,
-        delayed && !reading.passed() ? "soon" : due.urgency());
+        delayed && !passed ? "soon" : due.urgency(),
+        local.isPresent() ? CaseDates.brief(clock.due(), LondonTime.dayOf(now)) : "");
   }
 
   private static String position(ClockSnapshot.Reading reading, Instant now) {

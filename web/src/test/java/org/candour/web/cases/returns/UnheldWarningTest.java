@@ -54,8 +54,8 @@ class UnheldWarningTest {
                 with(
                     work("agency:a", "Healthwatch", UnheldWork.Source.ACTION),
                     work("post:b", "the Director", UnheldWork.Source.TASK),
-                    work("agency:c", "Mill School", UnheldWork.Source.LEARNING),
-                    work("agency:d", "Oak School", UnheldWork.Source.LEARNING))))
+                    work("agency:c", "Mill School", UnheldWork.Source.TASK),
+                    work("agency:d", "Oak School", UnheldWork.Source.TASK))))
         .containsOnlyOnce("Tasks with no one to do them")
         .containsSubsequence(
             "Healthwatch has no contact. Waiting: Do the work.",

@@ -25,6 +25,7 @@ import org.candour.application.work.home.ListedTask;
 import org.candour.application.work.home.LiveReviews;
 import org.candour.application.work.home.MonthAhead;
 import org.candour.application.work.home.TaskCounts;
+import org.candour.application.work.home.UnheldWorkQuery;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
@@ -32,10 +33,15 @@ import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.tasks.TaskOwner;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -112,7 +118,7 @@ class HomePageTest {
         new AssignedReview("NS-1", "review-1", "Practice review", false, 1, Optional.of(TODAY), 3);
     return TestPageRenderer.page(
         page.template(),
-        Page.of(view.caller(), MenuSection.WORK, page.title()),
+        Page.of(view.caller(), MenuSection.WORK, page.title()).withUnheld(HomePage.unheld(view)),
         page.role() == PrimaryRole.REVIEWER
             ? ReviewerHomePage.of(page, view, List.of(review))
             : page);
@@ -162,6 +168,7 @@ class HomePageTest {
         Optional.of(clock.at(NOW, CALENDAR)),
         Optional.empty(),
         daysLeft < 0,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -229,6 +236,50 @@ class HomePageTest {
             "E.H., T-1: report due tomorrow.",
             "National Panel may expect it by 21 Jan")
         .doesNotContain("See what is late");
+  }
+
+  @Test
+  void leads_with_an_earlier_local_date_and_labels_the_national_one() {
+    LiveReviews.Review national = review("E.H.", 2, Optional.empty());
+    LiveReviews.Review local =
+        RecordCopy.with(national, "localDueBefore", Optional.of(LondonTime.endOf(TODAY)));
+
+    assertThat(render(view(PrimaryRole.CHAIR, live(2, review("A.B.", 1, Optional.empty()), local))))
+        .containsSubsequence(
+            "E.H., T-1: report due today (national limit: Wednesday 18 March).",
+            "Due today",
+            "National limit: 18 Mar");
+    assertThat(render(view(PrimaryRole.CHAIR, live(1, national))))
+        .doesNotContainIgnoringCase("national limit");
+  }
+
+  @Test
+  void warns_of_case_work_below_the_heading_and_folds_learning_that_reached_no_one() {
+    Document both =
+        withUnheld(unheld("School", true), unheld("Housing", false), unheld("Youth", true));
+
+    assertThat(both.select("h1, #nobody, #learning-unheld"))
+        .extracting(Element::tagName)
+        .containsExactly("h1", "section", "details");
+    assertThat(both.select("#nobody").text())
+        .contains("Housing has no contact")
+        .doesNotContain("School");
+    assertThat(both.select("#learning-unheld:not([open])").text())
+        .containsSubsequence("2 agencies", "Add a contact for School", "Add a contact for Youth");
+    assertThat(withUnheld(unheld("School", true)).select("#nobody")).isEmpty();
+    assertThat(withUnheld(unheld("Housing", false)).select("#learning-unheld")).isEmpty();
+  }
+
+  private static UnheldWorkQuery.Found unheld(String agency, boolean onlyLearning) {
+    return new UnheldWorkQuery.Found(
+        new TaskOwner("agency:" + agency, agency), false, List.of("T-1"), onlyLearning);
+  }
+
+  private static Document withUnheld(UnheldWorkQuery.Found... found) {
+    return Jsoup.parse(
+        render(
+            RecordCopy.with(
+                view(PrimaryRole.BUSINESS_UNIT, LiveReviews.NONE), "unheld", List.of(found))));
   }
 
   @Test
