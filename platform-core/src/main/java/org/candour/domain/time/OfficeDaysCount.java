@@ -51,7 +51,8 @@ public record OfficeDaysCount(Limit of) implements Limit {
 
   @Override
   public String explain(DeadlineCalculation calculation) {
-    return of.explain(calculation.withCalendar(calculation.calendar().withOfficeOpen())) + SUFFIX;
+    return of.explain(calculation.withCalendar(calculation.calendar().withOfficeOpen()))
+        + " (an office closure does not move this date)";
   }
 
   /** Counts extensions in the same way. */

@@ -44,8 +44,11 @@ class OfficeDaysCountTest {
     assertTrue(due.displayText().contains("Christmas Day"), due.displayText());
     assertFalse(due.displayText().contains("Training"), due.displayText());
     assertTrue(
-        due.displayText().contains("counting days on which the office is closed"),
+        due.displayText().contains(" (an office closure does not move this date)"),
         due.displayText());
+    assertFalse(FIVE.from(friday, OWN).displayText().contains("does not move"));
+    assertEquals(
+        "5 working days (counting days on which the office is closed)", BY_LAW.displayText());
   }
 
   @Test

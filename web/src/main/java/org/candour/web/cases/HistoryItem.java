@@ -76,6 +76,19 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
         && !formatted.entry().verdict().has(EntryFlag.Kind.OUTSIDE);
   }
 
+  /**
+   * Returns, once each, the labels that a list gives alone. "Note" means nothing without its text.
+   */
+  public List<String> neutralLabels() {
+    return formatted.flags().stream()
+        .filter(flag -> flag.kind() != EntryFlag.Kind.NOTE)
+        .map(Note::of)
+        .filter(note -> !note.warns())
+        .map(Note::label)
+        .distinct()
+        .toList();
+  }
+
   public List<Note> notes() {
     return formatted.flags().stream().map(Note::of).toList();
   }

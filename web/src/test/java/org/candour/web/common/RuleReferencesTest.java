@@ -33,12 +33,13 @@ class RuleReferencesTest {
   }
 
   @Test
-  void is_folded_away_with_its_source_first() {
+  void is_cited_openly_only_in_a_refusal_and_its_assumption_is_folded_away() {
     String html = refusal(PrimaryRole.MEMBER);
     assertThat(html).contains("Working Together (rule NA-C-24)", "Days are whole.");
     assertThat(html.replaceAll("(?s)<details.*?</details>", ""))
         .contains("Too soon.", "Wait.")
-        .doesNotContain("NA-C-24", "Assumed");
+        .containsOnlyOnce("Working Together (rule NA-C-24)")
+        .doesNotContain("Assumed");
   }
 
   @Test

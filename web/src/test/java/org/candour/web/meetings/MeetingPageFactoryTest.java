@@ -151,6 +151,21 @@ class MeetingPageFactoryTest {
   }
 
   @Test
+  void say_openly_who_chairs_if_there_is_no_quorum_to_report() {
+    CasePageFixture scenes = CasePageFixture.withStep("mk-together", "recommendation");
+    Step.Decision step = scenes.advance().decidedByBodies().get(0);
+    String html =
+        MeetingPages.html(
+            scenes,
+            scenes.meeting(step),
+            CasePageFixture.NOW.minusSeconds(86_400),
+            FormData.empty());
+
+    assertThat(Jsoup.parse(html).select(".app-quorum > :not(details)").text())
+        .startsWith("Chair The chair is not set in the policy.");
+  }
+
+  @Test
   void are_not_red_and_take_no_decision_before_the_meeting_starts() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     Step.Decision step = scenes.advance().decidedByBodies().get(0);

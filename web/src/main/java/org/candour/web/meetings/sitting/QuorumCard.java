@@ -51,6 +51,7 @@ public record QuorumCard(
             .orElse("");
     boolean taken = screen.open().filter(entry -> !entry.status().isEmpty()).isPresent();
     boolean judged = view.status().attended() && view.hasBegun(screen.now());
+    List<String> rules = Stream.of(sitting.chairRule()).filter(rule -> !rule.isEmpty()).toList();
     String look = "plain";
     String heading = "Quorum";
     String summary = "The quorum is checked once the meeting has started and attendance is saved.";
@@ -64,7 +65,8 @@ public record QuorumCard(
       summary = Sentence.capitalise(verdict.message().replaceFirst("^Quorate[:.] ?", ""));
     } else if (verdict.state() == QuorumVerdict.State.NOT_SET || verdict.needs().isEmpty()) {
       heading = "Chair";
-      summary = "";
+      summary = sitting.chairRule();
+      rules = List.of();
     }
     return new QuorumCard(
         look,
@@ -80,7 +82,7 @@ public record QuorumCard(
                 .toList(),
         judged && !taken ? notes(screen) : List.of(),
         saved(view, screen.now()),
-        Stream.of(sitting.chairRule()).filter(rule -> !rule.isEmpty()).toList(),
+        rules,
         Stream.ofNullable(view.framework().bodies().get(view.status().body()))
             .flatMap(constitution -> constitution.quorumRule().stream())
             .map(ReasonView::of)

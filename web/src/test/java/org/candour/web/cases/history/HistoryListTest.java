@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.engine.text.FormattedEntry;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
@@ -56,6 +57,16 @@ class HistoryListTest {
             "Departed from procedure It was not quorate.",
             "Late It was due in May.",
             "Corrected later");
+  }
+
+  @Test
+  void has_no_tag_that_is_repeated_or_means_nothing_alone() {
+    EntryFlag note = new EntryFlag(EntryFlag.Kind.NOTE, Optional.empty(), "No quorum is set.");
+    EntryFlag outside = new EntryFlag(EntryFlag.Kind.OUTSIDE, Optional.empty(), "");
+
+    assertThat(lines(with(NEWEST, "flags", List.of(note, note, outside, outside))).text())
+        .containsOnlyOnce(FormattedEntry.flagLabel(outside.kind()))
+        .doesNotContain("Note");
   }
 
   private static HistoryItem with(HistoryItem item, String component, Object value) {
