@@ -55,7 +55,7 @@ class NextTaskTest {
   void that_finishes_a_task_the_next_one_confirms_it() {
     URI next = leaving(withReturnsRequested(), FlashMessage.RETURNS_REQUESTED);
 
-    assertThat(next).hasPath(CASE + "/returns");
+    assertThat(next).hasPath(CASE + "/reviews/review-1/steps/decision/plan-meeting");
     assertThat(FlashMessage.textFor(next.getQuery().replace("done=", "")))
         .startsWith("Returns requested.")
         .endsWith("Your next task in this case is below.");
