@@ -67,6 +67,7 @@ import org.candour.engine.documents.Gaps;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.people.WorkEmailAddress;
 import org.candour.engine.validation.Strictness;
+import org.candour.web.reviews.commission.ReviewerPanel;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -231,6 +232,12 @@ class ReviewerAppointmentTest {
     assertThat(review(MANAGER).reviewers())
         .extracting(CommissionView.Reviewer::standing)
         .containsExactly(CommissionView.Standing.ENDED, CommissionView.Standing.INVITED);
+    assertThat(
+            ReviewerPanel.of(casework.commissions().view(MANAGER, reference).orElseThrow())
+                .reviews())
+        .flatMap(ReviewerPanel.Section::reviewers)
+        .map(ReviewerPanel.ReviewerLine::status)
+        .containsExactly("Ended", "Invited, not yet accepted");
     assertThat(review(MANAGER).reviewers())
         .last()
         .extracting(CommissionView.Reviewer::name)

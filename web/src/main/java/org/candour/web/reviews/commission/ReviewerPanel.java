@@ -12,6 +12,7 @@ import org.candour.engine.assessment.UninvitedReviewer;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.progress.ReviewName;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -123,7 +124,7 @@ public record ReviewerPanel(List<Section> reviews) {
             .map(step -> Link.to(step.taskName(), base + Urls.of("task", id, step.id())))
             .toList(),
         review.reviewers().stream()
-            .map(reviewer -> reviewer(view, id, reviewer, canChange))
+            .map(reviewer -> reviewer(view, review.review(), reviewer, canChange))
             .toList(),
         review.commission().candidates().stream()
             .map(candidate -> candidate(view, review, candidate, canAppoint))
@@ -137,7 +138,7 @@ public record ReviewerPanel(List<Section> reviews) {
   }
 
   private static ReviewerLine reviewer(
-      CaseView view, String review, CommissionView.Reviewer reviewer, boolean canChange) {
+      CaseView view, ReviewStatus review, CommissionView.Reviewer reviewer, boolean canChange) {
     Commission.Engagement engagement = reviewer.engagement();
     List<String> details = new ArrayList<>();
     details.add(
@@ -153,9 +154,13 @@ public record ReviewerPanel(List<Section> reviews) {
                         + ". "
                         + engagement.whyEnded()));
     boolean invited = reviewer.standing() == CommissionView.Standing.INVITED;
+    boolean signedOff = ReportSignOff.day(review.type(), review.steps()).isPresent();
     Tag tag =
         switch (reviewer.standing()) {
-          case INVITED -> new Tag("Invited, not yet accepted", "yellow");
+          case INVITED ->
+              signedOff
+                  ? new Tag("Report signed off", "grey")
+                  : new Tag("Invited, not yet accepted", "yellow");
           case ACTIVE -> new Tag("Has access", "green");
           case ENDED -> new Tag("Ended", "grey");
         };
@@ -166,7 +171,7 @@ public record ReviewerPanel(List<Section> reviews) {
         details,
         canChange && invited ? Urls.inPartnership(view.caller(), "people") : "",
         canChange && engagement.isCurrent()
-            ? ReviewerAction.END.url(view, review, engagement.appointed().appointment())
+            ? ReviewerAction.END.url(view, review.review(), engagement.appointed().appointment())
             : "");
   }
 
