@@ -21,6 +21,7 @@
     - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, answers: { referral-in-pack: true, notification-in-pack: true, returns-in-pack: true }, happened: T-142 15:00 }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T-139 10:00, mode: remote, happened: T-148 09:00 }
     - { by: diane-whitlock, at: group, do: list-item, reference: $case, review: review-1, step: decision, happened: T-148 09:05 }
+    - { by: amara-cole, do: declare, person: amara-cole, declarations: [no-conflict, confidentiality], when: T-141 09:00 }
     - { by: diane-whitlock, at: group, do: arrive, person: amara-cole, as: member, mode: remote, seat: local-authority, basis: report, happened: T-139 10:00 }
     - { by: diane-whitlock, at: group, do: take-chair, person: amara-cole, basis: report, happened: T-139 10:00 }
     - { by: diane-whitlock, at: group, do: arrive, person: hannah-frost, as: member, mode: remote, seat: police, basis: report, happened: T-139 10:00 }
@@ -40,7 +41,8 @@
     - { by: diane-whitlock, attach: Rapid review report.docx, review: review-1, step: outcome-to-panel, document: outside_report, says: [A fictional report that the partners approved by email.], when: T-138 12:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: outcome-to-panel, basis: report, happened: T-138 12:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: others-informed, happened: T-138 14:30 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: minutes-confirmed, happened: T-136 09:30 }
+    - { by: diane-whitlock, minutes: group, when: T-137 15:00 }
+    - { by: amara-cole, minutes: group, confirm: true, when: T-136 09:30 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: panel-responded, happened: T-124 11:00, answers: { panel-response: agrees, panel-feedback: "In this fictional reply, the Panel agrees that no local review is needed." } }
 
 - partnership: wrenfield

@@ -34,6 +34,7 @@
         identified-through: strategy-meeting
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-2 10:15 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, happened: T-1 09:30 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, happened: T-1 10:15, answers: { decided: "A joint investigation was agreed. Theo will stay with his grandmother." } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-1 11:00 }
     - by: grace-adeyemi
       do: ask-agencies
@@ -204,13 +205,13 @@
       review: review-1
       step: strategy-minutes
       recommends: Ensure that the other children in the placement are safe and supported.
-      happened: T-6 11:00
+      happened: T-3 14:00
       actions:
-        - { what: See each of the other children alone., measure: Each child knows who to ring., agency: mkcc, person: ruth-kessler, by: T-4 }
+        - { what: See each of the other children alone., measure: Each child knows who to ring., agency: mkcc, person: ruth-kessler, by: T-1 }
         - { what: Offer bereavement support in school., agency: org-1, measure: Every pupil knows whom to ask., person: nina-calloway, by: T+3 }
         - { what: Offer each of the other children an appointment., measure: Each child is seen within a month., agency: org-2, person: sunil-mehra, by: T+5 }
     - by: ruth-kessler
-      when: T-5 15:10
+      when: T-2 15:10
       attach: Visits.docx
       review: review-1
       step: action-1
@@ -218,7 +219,7 @@
         - These notes are fictional.
         - Both of the other children were seen alone, at school. Both know who to ring.
     - { by: ruth-kessler, report: action-1, progress: done, text: "Both were seen alone at school, and know who to ring. My notes are attached." }
-    - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, when: T-4 09:25 }
+    - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, when: T-1 09:25 }
     - { by: grace-adeyemi, note: ring-the-foster-carer, text: Ring the foster carer before the panel meets, on: T+1, when: T-1 12:05 }
     - { by: grace-adeyemi, note: coroners-office, text: The coroner's officer is away until next week. Write to the office instead. }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T+2 10:00, mode: remote, when: T-8 14:10 }
@@ -570,13 +571,13 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We assessed Maureen twice in a year, and arranged two visits a day from Harbourlight Care (fictional)." }, happened: T-149 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Maureen came to the emergency department after a fall in the spring. We wrote to her GP and her care agency that day." }, basis: report, happened: T-149 14:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We ended our visits when Maureen twice did not answer the door. We did not tell the council or her son." }, basis: report, happened: T-149 15:45 }
-    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-143 09:00, mode: in-room, happened: T-144 09:10 }
-    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-144 09:15 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-143 09:00, mode: in-room, happened: T-152 09:10 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-148 09:15 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-143 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-143 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-143 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-143 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: The criteria are met., immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-143 10:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Maureen had care and support needs, and neglect is suspected in her death. Her care ended without the council knowing, so there is concern about how services worked together.", immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-143 10:00 }
     - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-143 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-142 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-142 11:00 }
@@ -589,7 +590,7 @@
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-137 11:00 }
     - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-136 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-136 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-134 09:00, mode: in-room, happened: T-135 09:10 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-134 09:00, mode: in-room, happened: T-141 09:10 }
     - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-135 09:15 }
     - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-134 09:00 }
     - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-134 09:00 }
@@ -598,22 +599,49 @@
     - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-134 09:00 }
     - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-134 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-133 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, happened: T-94 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: nothing-further, basis: report, happened: T-94 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: nothing-further, basis: report, happened: T-94 11:00 }
-    - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Fern lived alone and valued her independence.", "She had two care visits a day until the summer before she died. The council, the hospital and her care agency each gave us their records, and her son met the reviewer twice.", "When Fern twice did not answer the door, the care agency ended its visits and told no one. Its staff took this as her choice, and had no guidance on what to do next.", "The district nurse kept visiting, and was the first to raise a concern.", "The review recommends a visit within a week of any care ending."], when: T-29 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We reviewed our records and spoke to both assessors. Each assessment was on time, and Maureen's wishes were recorded.", "The care agency's returns still showed two visits a day. We will visit within a week whenever care ends."], when: T-98 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-98 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["Maureen had a falls assessment on the day that she came to us. We wrote to her GP and her care agency before she left."], when: T-96 14:30 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-96 14:30 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["We ended Maureen's visits after two unanswered calls. No manager checked that decision, and we told no one.", "We had no procedure for an unanswered door. We are sorry, and will write one and train every carer in it."], when: T-94 15:45 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-94 15:45 }
+    - by: grace-adeyemi
+      when: T-29 11:00
+      attach: Review report.pdf
+      review: review-1
+      step: draft-report
+      document: review-report
+      says:
+        - "About this review. It covers the last two years of Fern's life. The council, the hospital and her care agency each reviewed their own practice, and her son met the reviewer twice."
+        - "Fern. She lived alone and valued her independence. Her son describes a proud and funny woman who loved her garden and disliked being hurried."
+        - "What happened. Fern had two care visits a day. After a fall in the spring, the hospital assessed her and wrote to her GP and her care agency the same day."
+        - "When Fern twice did not answer the door, the care agency ended its visits and told no one. A month later she fell again at home, and died."
+        - "Finding 1. The care agency's staff took an unanswered door as her choice. They had no guidance on what to do next, and no manager checked the decision."
+        - "Finding 2. The care agency's returns still showed two visits a day, so those who could have helped believed that she was being seen."
+        - "Good practice. The district nurse kept visiting, and was the first to raise a concern."
+        - "Her family's view. Her son would have come at once if he had been told. He asks that no one's care ends without a call to their family."
+        - "The review recommends a visit within a week of any care ending."
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-29 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, happened: T-25 09:10 }
-    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-25 09:15 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, happened: T-45 09:10 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-28 09:15 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-24 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-24 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-24 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-24 09:00 }
     - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-24 09:00 }
     - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-24 10:00 }
+    - by: grace-adeyemi
+      do: agree-actions
+      review: review-1
+      recommends: Visit within a week of any care ending.
+      happened: T-23 14:00
+      actions:
+        - { what: Visit everyone whose care at home ends within a week., measure: 19 of 20 sampled people were seen in time., agency: mkcc, by: T+45 }
+        - { what: Tell the council and the family on the day that visits stop., measure: Every ending in a quarter was reported that day., agency: org-3, by: T+35 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-21 15:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-19 11:00 }
-    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-9 09:00, mode: in-room, happened: T-10 09:10 }
-    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-10 09:15 }
+    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-9 09:00, mode: in-room, happened: T-40 09:10 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-22 09:15 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-9 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-9 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-9 09:00 }
@@ -643,13 +671,13 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We agreed care at home before each discharge, and booked it with Harbourlight Care (fictional)." }, happened: T-145 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Dennis was admitted three times that winter. The care agency confirmed each time that it was ready for him." }, basis: report, happened: T-145 14:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We accepted both bookings but wrote no care plan, so no carer was sent for four days." }, basis: report, happened: T-145 15:45 }
-    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-139 09:00, mode: in-room, happened: T-140 09:10 }
-    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-140 09:15 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-139 09:00, mode: in-room, happened: T-148 09:10 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-144 09:15 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-139 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-139 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-139 09:00 }
     - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-139 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: The criteria are met., immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-139 10:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Dennis had care and support needs, and neglect is suspected in his death. Care that was booked twice never began, so there is concern about how services worked together.", immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-139 10:00 }
     - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-139 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-138 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-138 11:00 }
@@ -662,7 +690,7 @@
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-133 11:00 }
     - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-132 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-132 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-130 09:00, mode: in-room, happened: T-131 09:10 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-130 09:00, mode: in-room, happened: T-137 09:10 }
     - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-131 09:15 }
     - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-130 09:00 }
     - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-130 09:00 }
@@ -671,22 +699,47 @@
     - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-130 09:00 }
     - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-130 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-129 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: nothing-further, happened: T-90 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: nothing-further, basis: report, happened: T-90 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: nothing-further, basis: report, happened: T-90 11:00 }
-    - { by: grace-adeyemi, attach: Review report.pdf, review: review-1, step: draft-report, document: review-report, says: ["Birch was discharged twice in one winter without a care plan.", "The council and the hospital booked his care each time. The care agency accepted the bookings, but kept them in an inbox that no one read at weekends.", "His sister Paula raised her concerns with the care agency three times.", "The review recommends that one named worker follows each discharge."], when: T-25 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We booked care before each discharge, and hold the care agency's written acceptance of both bookings."], when: T-95 10:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-95 10:20 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["The ward rang the care agency before each discharge, and recorded that it was ready. We will name one worker to follow each discharge."], when: T-92 14:10 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-92 14:10 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["Both bookings reached an inbox that no one read at weekends, so we wrote no care plan and sent no carer.", "His sister rang us three times, and we did not pass her calls to a manager. We are sorry."], when: T-90 16:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-90 16:00 }
+    - by: grace-adeyemi
+      when: T-25 11:00
+      attach: Review report.pdf
+      review: review-1
+      step: draft-report
+      document: review-report
+      says:
+        - "About this review. It covers the last two years of Birch's life. The council, the hospital and his care agency each reviewed their own practice."
+        - "Birch. He had worked as a joiner, and wanted above all to stay in his own home."
+        - "What happened. Birch was discharged twice in one winter without a care plan. No carer came for four days. He was admitted a third time, and died in hospital."
+        - "Finding 1. The council and the hospital booked his care each time. The care agency accepted the bookings, but kept them in an inbox that no one read at weekends."
+        - "Finding 2. His sister Paula raised her concerns with the care agency three times. Her calls did not reach a manager."
+        - "Good practice. The district nurse kept visiting, and arranged his return to hospital."
+        - "The review recommends that one named worker follows each discharge."
     - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-25 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, happened: T-21 09:10 }
-    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-21 09:15 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, happened: T-41 09:10 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-24 09:15 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-20 09:00 }
     - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, matchReason: His sister asked to be named., votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-20 10:00 }
+    - by: grace-adeyemi
+      do: agree-actions
+      review: review-1
+      recommends: Have one named worker follow each discharge.
+      happened: T-19 14:00
+      actions:
+        - { what: Name a worker who confirms the first care visit after each discharge., measure: 19 of 20 sampled discharges name one., agency: mkuh, by: T+50 }
+        - { what: Read new bookings every day of the week., measure: Every booking has a care plan within a day., agency: org-3, by: T+40 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-17 15:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-15 11:00 }
-    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-5 09:00, mode: in-room, happened: T-6 09:10 }
-    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-6 09:15 }
+    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-5 09:00, mode: in-room, happened: T-36 09:10 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-18 09:15 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-5 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-5 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-5 09:00 }

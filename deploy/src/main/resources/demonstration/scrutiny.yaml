@@ -57,4 +57,11 @@
       recommendation: recommendation-1
       actions:
         - { what: Add a prompt about rejected options to the chair's agenda., measure: Every decision in the next audit gives these reasons., agency: county-council, by: T+30 }
+    - answer: diane-whitlock
+      when: T-2 11:15
+      do: agree-actions
+      review: review-1
+      recommendation: recommendation-2
+      actions:
+        - { what: Make the national Panel's feedback a standing item., measure: Each reply is minuted at the next meeting., agency: county-council, by: T+30 }
     - { begin: decision-audit, when: T-1 09:30 }

@@ -39,6 +39,7 @@ import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommissionEvent.CostKind;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -211,7 +212,10 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     requireSuccess(casework.documents().execute(user, reference(), command, CommandOptions.now()));
   }
 
-  /** A script names a candidate, and replies to the oldest request that is still open. */
+  /**
+   * A script names a candidate, replies to the oldest request that is still open, and calls the
+   * first commitment {@code $fee}.
+   */
   private void onCommission(TenantUser user, ObjectNode line) {
     Commission before =
         Commission.in(
@@ -221,6 +225,11 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
         .filter(candidate -> candidate.name().equals(line.path("candidate").asText()))
         .findFirst()
         .ifPresent(candidate -> line.put("candidate", candidate.sequence()));
+    if (line.path("commitment").asText().equals("$fee")) {
+      line.put(
+          "commitment",
+          before.costs().of(CostKind.COMMITMENT).findFirst().orElseThrow().sequence());
+    }
     if (line.path("do").asText().equals("reply-as-reviewer")) {
       line.put("request", before.unanswered().get(0).asked().place());
     }

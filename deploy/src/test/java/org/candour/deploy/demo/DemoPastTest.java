@@ -33,6 +33,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.web.reviews.commission.ReviewerPanel;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -206,6 +207,23 @@ class DemoPastTest {
         .noneMatch(task -> task.standing() == LateItem.Standing.WAITING);
   }
 
+  @ParameterizedTest
+  @FieldSource("REAL")
+  void leaves_no_work_of_a_real_partnership_past_its_target(TenantUser manager) {
+    assertThat(lateWork(manager))
+        .flatMap(LateItem::tasks)
+        .noneMatch(task -> task.standing() == LateItem.Standing.PAST_TARGET);
+  }
+
+  @Test
+  void answers_every_recommendation_of_the_scrutineer() {
+    var workspace = demo.casework.scrutinyAudits().workspace(user("kent", "imran-qureshi"));
+
+    assertThat(workspace.orElseThrow().recommendations())
+        .isNotEmpty()
+        .allMatch(recommendation -> recommendation.answer().isPresent());
+  }
+
   @Test
   void lists_a_care_providers_late_actions_under_no_real_group() {
     assertThat(lateWork(MK))
@@ -276,7 +294,18 @@ class DemoPastTest {
                       .last();
               assertThat(review.published().orElseThrow()).isAfter(died.plusYears(1));
               assertThat(review.exceptions().timelyReturns()).hasSizeGreaterThan(2);
+              assertThat(review.actions()).isNotEmpty();
             });
+  }
+
+  @Test
+  void does_not_wait_for_the_reviewer_of_a_report_that_is_signed_off() {
+    var commission = demo.casework.commissions().view(MK, demo.caseOf(MK, "Maureen Oakes"));
+
+    assertThat(ReviewerPanel.of(commission.orElseThrow()).reviews())
+        .flatMap(ReviewerPanel.Section::reviewers)
+        .map(ReviewerPanel.ReviewerLine::status)
+        .containsExactly("Report signed off");
   }
 
   @Test
