@@ -585,6 +585,7 @@
     - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-140 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-140 11:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-139 11:00 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-139 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-138 11:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-137 11:00 }
@@ -685,6 +686,7 @@
     - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-136 11:00 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-136 11:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-135 11:00 }
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-135 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-134 11:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-133 11:00 }

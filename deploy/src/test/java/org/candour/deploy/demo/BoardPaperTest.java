@@ -53,7 +53,7 @@ class BoardPaperTest {
               "to check the impact of a completed action.",
               "has waited 10 months",
               "for the Review Group to sign off the action plan.",
-              "has 3 overdue actions.",
+              "has 4 overdue actions.",
               "Chapter[text=Exceptions",
               "had an exception, apart from late returns",
               "Time limit missed",

@@ -153,9 +153,9 @@ class PeriodReportTest {
     ReportKey key = new ReportKey(ANNUAL, "2026-04");
 
     assertThat(costs(reports.withSources(MK, key, Strictness.RELEASE_1_1)).rows())
-        .contains(List.of("Total", "£8,000", "£3,500"));
+        .contains(List.of("Total", "£20,000", "£12,500"));
     assertThat(costs(reports.withSources(MK, key, Strictness.RELEASE_1_2)).rows())
-        .contains(List.of("Total", "£3,500"));
+        .contains(List.of("Total", "£12,500"));
   }
 
   private static ReportTable costs(Optional<PeriodReportView> report) {

@@ -24,7 +24,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
-import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -688,7 +687,7 @@ class ScrutinyAuditTest {
 
     assertThat(next.previous())
         .extracting(ScrutinyAuditView.Recommendation::answer)
-        .containsExactly(Optional.of("Action agreed"), Optional.empty());
+        .containsExactly(Optional.of("Action agreed"), Optional.of("Action agreed"));
     assertThat(next.previous().get(0).actions().get(0)).startsWith("Add a prompt");
     assertThat(
             audits
@@ -768,26 +767,6 @@ class ScrutinyAuditTest {
   private void answering_with_an_action_completes_the_task_and_the_action_stays_open() {
     TenantUser chair = user("kent", "steven-barnes");
     String audit = "DAUD-2026-0001";
-    requireSuccess(
-        casework
-            .cases()
-            .execute(
-                DIANE,
-                audit,
-                new ActionCommand.AgreeActions(
-                    "review-1",
-                    Optional.empty(),
-                    Optional.of("recommendation-2"),
-                    Optional.empty(),
-                    List.of(
-                        new ActionCommand.AgreeActions.Agreed(
-                            "Share it",
-                            "county-council",
-                            Optional.empty(),
-                            TODAY.plusMonths(3),
-                            Optional.of("It is minuted."),
-                            Optional.empty()))),
-                CommandOptions.now()));
 
     CaseView answered =
         requireSuccess(
