@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.user;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -139,7 +140,13 @@ class BoardPaperTest {
   void a_highlight_report_under_an_earlier_policy_quotes_unpublished_actions() throws Exception {
     TenantUser unit = user("mk-together", "grace-adeyemi");
     try (ReportingFixture fixture = new ReportingFixture(DemoFixture.withPeople())) {
-      ByteString policy = ByteString.of(BundledFrameworks.text(unit.partnership(), 5));
+      // The demo's care provider comes under an agency that version 5 does not have.
+      ByteString policy =
+          ByteString.utf8(
+              new String(BundledFrameworks.text(unit.partnership(), 5), StandardCharsets.UTF_8)
+                  .replace(
+                      "\nagencies:\n",
+                      "\nagencies:\n  other-organisations: { name: Other organisations }\n"));
       fixture.installation.provision(unit.partnership(), policy, DemoFixture.START);
       fixture.demo.seeder.addPeople(unit.partnership());
       fixture.importWithOpenActions(unit, 1, "adult-rapid-review", "sar", LocalDate.of(2024, 5, 6));
