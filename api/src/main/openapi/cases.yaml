@@ -1821,7 +1821,7 @@ components:
           chase-returns: "#/components/schemas/ChaseReturns"
     RequestReturns:
       type: object
-      description: Asks agencies for their returns. `dueBy` is for a step whose due date is set case by case.
+      description: Asks agencies for their returns. `dueBy` is for a step whose due date is set case by case, or has passed. Once it has passed, version 2027-01-04 requires a date, which binds only the agencies that are first asked after it.
       required: [do]
       additionalProperties: false
       properties:

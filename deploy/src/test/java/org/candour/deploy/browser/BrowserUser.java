@@ -265,7 +265,8 @@ public record BrowserUser(Page page, String partnership) {
     for (String agency : agencies) {
       page.locator("input[name='agencies'][value='" + agency + "']").check(FORCED);
     }
-    if (page.getByText("Your policy sets no deadline").count() > 0) {
+    if (page.getByText("Your policy sets no deadline").count() > 0
+        || page.getByText("only for the agencies that you are asking now").count() > 0) {
       date("due", weekdaysAgo(0).plusWeeks(4));
     }
     press("Request returns");

@@ -71,8 +71,10 @@ record ReturnWork(Visit visit) {
         Optional.of(visit.today().plusDays(10))
             .filter(
                 day ->
-                    returns.step().limits().stream()
-                        .allMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase));
+                    (returns.passedDate(visit.view().assessment().about()).isPresent()
+                            && !(agencies.isEmpty() && returns.needingOwnDate().isEmpty()))
+                        || returns.step().limits().stream()
+                            .allMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase));
     execute(
         new ReturnRequestCommand.RequestReturns(
             visit.task().review(),

@@ -61,6 +61,7 @@ public record StepDeadline(
    * @param first the date that it had before a send-back or a move to another version changed it
    * @param blackoutDays the blackout days
    * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
+   * @param shared empty unless it is a return for which the policy gives every agency one date
    */
   public record Basis(
       Optional<DeadlineCalculation> calculation,
@@ -72,7 +73,8 @@ public record StepDeadline(
       Optional<LocalDate> missed,
       Optional<LocalDate> first,
       Optional<BlackoutDays> blackoutDays,
-      List<Clock> clocks) {
+      List<Clock> clocks,
+      Optional<SharedDate> shared) {
     public Basis {
       clocks = List.copyOf(clocks);
     }
@@ -89,7 +91,8 @@ public record StepDeadline(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          List.of());
+          List.of(),
+          Optional.empty());
     }
 
     private Basis withoutClocks() {
@@ -103,7 +106,23 @@ public record StepDeadline(
           missed,
           first,
           blackoutDays,
-          List.of());
+          List.of(),
+          shared);
+    }
+
+    private Basis withShared(Optional<SharedDate> other) {
+      return new Basis(
+          calculation,
+          opens,
+          openingWaived,
+          anchorSequence,
+          extendedFrom,
+          requested,
+          missed,
+          first,
+          blackoutDays,
+          clocks,
+          other);
     }
 
     private Basis withHistory(
@@ -120,9 +139,17 @@ public record StepDeadline(
           firstMissed,
           firstDue,
           blackoutDays,
-          clocks);
+          clocks,
+          shared);
     }
   }
+
+  /**
+   * The date, with any extension, that binds each agency that has none of its own.
+   *
+   * @param needsOwnDate whether this agency's date passed before it was first asked
+   */
+  public record SharedDate(Instant dueBefore, boolean needsOwnDate) {}
 
   /** One of several clocks of a limit, and the deadline that it gives on its own. */
   public record Clock(DeadlineAnchor anchor, DeadlineCalculation closes) {}
@@ -203,7 +230,8 @@ public record StepDeadline(
             basis.missed(),
             basis.first(),
             blackoutDays(),
-            clocks());
+            clocks(),
+            basis.shared());
     return new StepDeadline(requirement, party, waived, dueBefore, message, state, met)
         .withRemark(reason);
   }
@@ -382,13 +410,26 @@ public record StepDeadline(
     boolean inTime = target() || dueBefore.filter(now::isBefore).isPresent();
     State continued = next.met.map(this::verdict).orElse(inTime ? State.OPEN : State.OVERDUE);
     return new StepDeadline(
-        requirement, next.party, basis, dueBefore, message, continued, next.met);
+        requirement,
+        next.party,
+        basis.withShared(next.basis.shared()),
+        dueBefore,
+        message,
+        continued,
+        next.met);
   }
 
   /** Returns a deadline that had passed, as far as the one that succeeds it has been dealt with. */
   StepDeadline inPlaceOf(StepDeadline next) {
     State late = next.met.map(this::verdict).orElse(next.isOpen() ? State.OVERDUE : State.MISSED);
-    return new StepDeadline(requirement, next.party, basis, dueBefore, message, late, next.met);
+    return new StepDeadline(
+        requirement,
+        next.party,
+        basis.withShared(next.basis.shared()),
+        dueBefore,
+        message,
+        late,
+        next.met);
   }
 
   /**
@@ -413,6 +454,16 @@ public record StepDeadline(
         met);
   }
 
+  /** Returns whether its date passed before its agency was first asked, and it has no other. */
+  public boolean needsOwnDate() {
+    return isOpen() && basis.shared().filter(SharedDate::needsOwnDate).isPresent();
+  }
+
+  StepDeadline sharing(SharedDate date) {
+    return new StepDeadline(
+        requirement, party, basis.withShared(Optional.of(date)), dueBefore, message, state, met);
+  }
+
   /** Returns a copy with no date, for an agency that was asked only after the date had passed. */
   StepDeadline withoutDateBeforeRequest() {
     Basis undated =
@@ -426,7 +477,8 @@ public record StepDeadline(
             basis.missed(),
             basis.first(),
             blackoutDays(),
-            List.of());
+            List.of(),
+            basis.shared());
     String why =
         "The due date of "
             + LondonTime.format(day().orElseThrow())

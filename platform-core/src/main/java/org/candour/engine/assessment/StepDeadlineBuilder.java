@@ -95,7 +95,13 @@ record StepDeadlineBuilder(
       TimeLimit limit,
       TimeLimitCalculator clock,
       CalculatedLimit calculated,
-      Optional<ExtensionCalculator.ExtendedDate> extended) {}
+      Optional<ExtensionCalculator.ExtendedDate> extended) {
+    Optional<Instant> dueBefore() {
+      return extended
+          .map(common -> LondonTime.endOf(common.day()))
+          .or(() -> calculated.closes().map(DeadlineCalculation::tooLateFrom));
+    }
+  }
 
   private Count count(
       Step step,
@@ -278,11 +284,7 @@ record StepDeadlineBuilder(
   private Optional<LocalDate> firstMissed(StepStatus status, Count count, String agency) {
     String step = status.step().id();
     Optional<Instant> asked = requests.of(status, agency).map(request -> request.when().start());
-    Optional<Instant> due =
-        count
-            .extended()
-            .map(common -> LondonTime.endOf(common.day()))
-            .or(() -> count.calculated().closes().map(DeadlineCalculation::tooLateFrom));
+    Optional<Instant> due = count.dueBefore();
     for (Map.Entry<KnownEntry, LocalDate> change : review.individualDeadlines(step, agency)) {
       Optional<Instant> missed =
           due.filter(end -> !change.getKey().happened().start().isBefore(end))
@@ -312,16 +314,31 @@ record StepDeadlineBuilder(
 
   private StepDeadline due(StepStatus status, Count count, OwedBy owedBy) {
     StepDeadline counted = counted(status, count, owedBy);
-    return owedBy.agency().filter(agency -> wasAskedAfter(counted, status, agency)).isPresent()
-        ? counted.withoutDateBeforeRequest()
-        : counted;
+    if (count.limit().target() || !type.asksForReturn(status.step())) {
+      return counted;
+    }
+    Optional<String> overdue =
+        owedBy.agency().filter(agency -> counted.state() == StepDeadline.State.OVERDUE);
+    boolean askedAfter =
+        overdue.filter(agency -> wasAskedAfter(counted, status, agency)).isPresent();
+    boolean needsOwnDate =
+        askedAfter || overdue.filter(agency -> isYetToBeAsked(status, agency)).isPresent();
+    StepDeadline due = askedAfter ? counted.withoutDateBeforeRequest() : counted;
+    return count
+        .dueBefore()
+        .filter(
+            end -> count.calculated().closes().isPresent() && !count.limit().countsFromRequest())
+        .map(end -> due.sharing(new StepDeadline.SharedDate(end, needsOwnDate)))
+        .orElse(due);
+  }
+
+  private boolean isYetToBeAsked(StepStatus status, String agency) {
+    return review.reopenedAt(status.step().id()) == 0 && requests.of(status, agency).isEmpty();
   }
 
   /** Whether a return's date had passed before its agency was first asked for it. */
   private boolean wasAskedAfter(StepDeadline due, StepStatus status, String agency) {
-    if (due.state() != StepDeadline.State.OVERDUE || !type.asksForReturn(status.step())) {
-      return false;
-    }
+
     // A step that is reopened asks again, which does not excuse an agency that was already late.
     Optional<EventTime> asked =
         review.reopenedAt(status.step().id()) > 0
@@ -377,7 +394,8 @@ record StepDeadlineBuilder(
             missed,
             Optional.empty(),
             calculated.barred(),
-            count.clock().runningClocks(limit.shape())),
+            count.clock().runningClocks(limit.shape()),
+            Optional.empty()),
         before,
         message + missed.map(day -> " " + StepDeadline.missedText(day)).orElse(""),
         state(status, limit, before, isRunning(status, limit, calculated)),

@@ -1,6 +1,9 @@
 package org.candour.engine.assessment;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.KnownEntry;
 
 /** The status of one step. */
@@ -505,6 +509,32 @@ public record StepStatus(
     Set<String> agencies = agencies();
     agencies.removeAll(byAgency().keySet());
     agencies.removeAll(closed());
+    return agencies;
+  }
+
+  /** Returns the last date that its agencies share for their returns, if it has passed. */
+  public Optional<LocalDate> passedDate(Instant now) {
+    return due().stream()
+        .flatMap(deadline -> deadline.basis().shared().stream())
+        .map(StepDeadline.SharedDate::dueBefore)
+        .max(Comparator.naturalOrder())
+        .filter(end -> !now.isBefore(end))
+        .map(LondonTime::lastDay);
+  }
+
+  /** Returns the ids of the agencies whose every date passed before they were first asked. */
+  public Set<String> needingOwnDate() {
+    Set<String> agencies = new TreeSet<>();
+    due().stream()
+        .filter(StepDeadline::needsOwnDate)
+        .flatMap(deadline -> deadline.agency().stream())
+        .forEach(agencies::add);
+    due().stream()
+        .filter(
+            deadline ->
+                !deadline.target() && deadline.dueBefore().isPresent() && !deadline.needsOwnDate())
+        .flatMap(deadline -> deadline.agency().stream())
+        .forEach(agencies::remove);
     return agencies;
   }
 

@@ -80,7 +80,10 @@ public record AgencyRequestValidator(
    * An individual deadline later than the policy's is treated like any other breach of that rule.
    */
   private void validateDeadline(AgenciesAsked agenciesAsked, StepStatus status) {
-    boolean policySetsDate = status.due().stream().anyMatch(due -> due.calculation().isPresent());
+    // The first date that an agency can meet extends nothing.
+    boolean isFirst = status.needingOwnDate().containsAll(agenciesAsked.agencies());
+    boolean policySetsDate =
+        !isFirst && status.due().stream().anyMatch(due -> due.calculation().isPresent());
     if (policySetsDate && proposal.why().isEmpty() && !meetsLaterDeadline(agenciesAsked, status)) {
       result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
@@ -93,7 +96,8 @@ public record AgencyRequestValidator(
     for (StepDeadline due : status.due()) {
       boolean later =
           due.calculation().filter(r -> agenciesAsked.dueOn().get().isAfter(r.day())).isPresent();
-      if (due.target()
+      if (isFirst
+          || due.target()
           || !later
           || !agenciesAsked
               .agencies()

@@ -255,6 +255,30 @@ class ExceptionsTest {
     assertThat(items(driver)).hasSize(2);
   }
 
+  @Test
+  void a_date_for_an_agency_that_is_asked_late_leaves_the_step_late() {
+    notified().on("2026-03-17").does(driver.agencies("hospital"));
+    give("2026-03-17", "2026-03-20");
+    returned("2026-03-19");
+
+    assertThat(items(driver)).isEmpty();
+    assertThat(driver.step("returns").due())
+        .singleElement()
+        .matches(due -> due.wasLate() && due.day().orElseThrow().getDayOfMonth() == 16);
+  }
+
+  @Test
+  void after_a_deferral_only_a_new_agency_needs_its_own_date() {
+    notified().does(driver.agencies("police"));
+    decide("2026-03-18", "defer");
+    driver.on("2026-03-19").does(driver.agencies("hospital"));
+
+    assertThat(driver.step("returns").needingOwnDate()).doesNotContain("police");
+    assertThat(returnOf("police").status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
+    assertThat(returnOf("hospital").status()).isEqualTo(AgencyReturn.Status.OUTSTANDING);
+    assertThat(driver.step("returns").needingOwnDate()).containsExactly("hospital");
+  }
+
   private AgencyReturn returnOf(String agency) {
     return AgencyReturn.find(driver.assessment(), CaseDriver.REVIEW, "returns", agency)
         .orElseThrow();

@@ -40,6 +40,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Strictness;
 
 /** Requests or chases returns within one transaction, so that a refusal leaves nothing behind. */
 final class ReturnRequestHandler {
@@ -121,6 +122,7 @@ final class ReturnRequestHandler {
     // The request that opens the returns goes to those whom the policy asks, as well as those
     // selected.
     amend(request, agencies.isEmpty() || requestStep.isPresent() ? owing() : agencies);
+    requireDueDate(requestStep.isPresent() ? owing() : fresh);
 
     Set<String> notified = new TreeSet<>(outstanding());
     notified.removeAll(outstandingBefore);
@@ -223,7 +225,15 @@ final class ReturnRequestHandler {
     request
         .message()
         .ifPresent(text -> terms.put(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(text)));
-    if (!terms.isEmpty() || request.dueBy().isPresent()) {
+    // Once the policy's date has passed, a new one must not excuse an agency that missed it.
+    Set<String> undated = new TreeSet<>(step().needingOwnDate());
+    undated.retainAll(agencies);
+    if (request.dueBy().isPresent() && !undated.isEmpty() && !undated.equals(agencies)) {
+      if (!terms.isEmpty()) {
+        shared.add(asked(agencies, Optional.empty(), terms));
+      }
+      shared.add(asked(undated, request.dueBy(), Map.of()));
+    } else if (!terms.isEmpty() || request.dueBy().isPresent()) {
       shared.add(asked(agencies, request.dueBy(), terms));
     }
     append(shared, Optional.empty(), EntryBasis.ACT);
@@ -232,6 +242,16 @@ final class ReturnRequestHandler {
         .forEach(
             (agency, day) -> individual.add(asked(Set.of(agency), Optional.of(day), Map.of())));
     append(individual, context.options().why(), EntryBasis.ACT);
+  }
+
+  private void requireDueDate(Set<String> asked) {
+    if (context.options().strictness().includes(Strictness.FULL)
+        && step().needingOwnDate().stream().anyMatch(asked::contains)) {
+      throw RollbackException.refused(
+          Reason.input(
+              "dueBy",
+              "The policy’s due date has passed. Enter the date when these returns are due."));
+    }
   }
 
   private JournalEvent asked(

@@ -9,6 +9,7 @@ import static org.candour.application.people.organisations.DirectoryFixture.scho
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,14 +23,18 @@ import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.InvitationAcceptance;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -158,6 +163,100 @@ class ReturnRequestsTest {
     assertThat(overdue.joinPath()).isPresent();
     late.casework().reminders().enqueue(db.here());
     assertThat(late.mails()).isEmpty();
+  }
+
+  private static ReturnRequestCommand requestBy(Set<String> agencies, Optional<LocalDate> day) {
+    return new ReturnRequestCommand.RequestReturns(
+        "review-1",
+        "returns",
+        agencies,
+        List.of(),
+        Map.of(),
+        Map.of(),
+        Optional.of("Look at March."),
+        day,
+        Map.of(),
+        Map.of(),
+        true);
+  }
+
+  private static AgencyReturn owed(DirectoryFixture unit, String reference, String agency) {
+    return AgencyReturn.find(
+            unit.view("ann", reference).assessment(), "review-1", "returns", agency)
+        .orElseThrow();
+  }
+
+  @Test
+  void after_the_policys_date_needs_a_date_that_binds_only_those_first_asked(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, requestBy(Set.of("police"), Optional.empty()));
+    LocalDate policy = owed(unit, reference, "police").dueDate().orElseThrow();
+    LocalDate given = policy.plusDays(7);
+    DirectoryFixture late =
+        new DirectoryFixture(db, LondonTime.endOf(policy).plus(Duration.ofHours(9)));
+    var clock =
+        late.view("ann", reference).assessment().reviews().get(0).due().stream()
+            .filter(due -> !due.responsibleParty().equals("agency:" + mill))
+            .toList();
+
+    assertThat(execute(late, reference, requestBy(Set.of(mill), Optional.empty())))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(execute(late, reference, requestBy(Set.of("police"), Optional.of(given))))
+        .isInstanceOf(Outcome.Refused.class);
+    send(late, reference, requestBy(Set.of(mill, "police"), Optional.of(given)));
+
+    assertThat(late.mails())
+        .filteredOn(mail -> mail.address().equals("jo@school.example"))
+        .singleElement()
+        .satisfies(mail -> assertThat(mail.items().get(0).due()).contains(given));
+    assertThat(owed(late, reference, mill).status()).isEqualTo(AgencyReturn.Status.OUTSTANDING);
+    assertThat(owed(late, reference, "police").status())
+        .isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
+    assertThat(late.view("ann", reference).assessment().reviews().get(0).due()).containsAll(clock);
+
+    DirectoryFixture missed =
+        new DirectoryFixture(db, LondonTime.endOf(given).plus(Duration.ofHours(9)));
+    missed.casework().reminders().enqueue(db.here());
+    assertThat(missed.mails())
+        .filteredOn(mail -> mail.address().equals("jo@school.example"))
+        .anyMatch(mail -> mail.subject().startsWith("Overdue"));
+    assertThat(owed(missed, reference, mill).status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
+  }
+
+  @Test
+  void an_earlier_api_version_may_leave_that_date_to_be_given_later_without_a_reason(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, requestBy(Set.of("police"), Optional.empty()));
+    LocalDate given = owed(unit, reference, "police").dueDate().orElseThrow().plusDays(7);
+    DirectoryFixture late = new DirectoryFixture(db, LondonTime.startOf(given.minusDays(3)));
+    CommandOptions now = CommandOptions.now();
+    CommandOptions earlier =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Strictness.RELEASE_1_2,
+            now.matchReason());
+    var service = late.casework().returnRequests();
+
+    done(
+        service.execute(
+            late.user("ann"), reference, requestBy(Set.of(mill), Optional.empty()), earlier));
+    assertThat(owed(late, reference, mill).dueDate()).isEmpty();
+
+    done(
+        service.change(
+            late.user("ann"),
+            reference,
+            new ReturnChangeCommand.ChangeReturnDueDate("review-1", "returns", mill, given, ""),
+            now));
+    assertThat(owed(late, reference, mill).dueDate()).contains(given);
   }
 
   @Test

@@ -44,7 +44,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
 
   private static final Control<String> MESSAGE = Control.narrative("words", "The message");
 
-  /** The due date for all, where the policy sets none or the referral was late. */
+  /** The due date for all, where the policy's is missing, has passed or may be too late. */
   private static final Control<LocalDate> DUE = Control.date("due", "The due date");
 
   private static final Control<LocalDate> PERIOD_FROM =
@@ -125,7 +125,17 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   }
 
   Control<LocalDate> dueDate() {
-    return target.needsDueDate() ? DUE.required("Enter the date when the returns are due") : DUE;
+    return target.needsDueDate() && !onlyAmends()
+        ? DUE.required("Enter the date when the returns are due")
+        : DUE;
+  }
+
+  /** Whether the policy's date has passed, and the form asks no agency that needs another. */
+  private boolean onlyAmends() {
+    return target.passedDate().isPresent()
+        && !target.hasUndatedAgency()
+        && newOrganisations().isEmpty()
+        && target.asked().containsAll(selected());
   }
 
   private List<FieldError> checkRecipients() {
@@ -142,7 +152,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
   }
 
   private List<FieldError> checkDueDateIsOpen() {
-    if (DUE.find(data).isEmpty() || target.takesDueDate()) {
+    if (DUE.find(data).isEmpty() || (target.takesDueDate() && !onlyAmends())) {
       return List.of();
     }
     return List.of(
@@ -225,7 +235,7 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData data) {
         .anyMatch(question -> question.field().id().equals(field))) {
       return FormAnswers.ANSWER + field;
     }
-    if (field.equals("until")) {
+    if (field.equals("until") || field.equals("dueBy")) {
       return DUE.name();
     }
     return Set.of(PERIOD_FROM.name(), REASON.name(), MESSAGE.name(), AGENCIES).contains(field)

@@ -22,13 +22,15 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param protections see {@link ProtectionLinks#ofCase}
  * @param step the id of the step that agencies answer; empty if the review asks them for nothing
  * @param dueDate the policy's due date; empty if it has none
+ * @param passedDate the policy's due date, if it has passed; otherwise empty
  * @param timeAllowed how long agencies have, if that counts from the request
  * @param waitsFor what has to happen before the request can go out
  * @param asked the names of the agencies that have been asked already
  * @param returnQuestions what the agencies will be asked
  * @param parentAgencies the agencies that a new organisation can come under
  * @param takesDueDate whether the user sets the due date
- * @param needsDueDate whether the user must set it, because the policy sets none
+ * @param needsDueDate whether the user must set it, because the policy sets none or its date has
+ *     passed
  * @param questions the questions of the step that the request completes
  * @param mailServer whether emails are sent
  */
@@ -39,6 +41,7 @@ public record AgencyRequestPage(
     String protections,
     String step,
     String dueDate,
+    String passedDate,
     String timeAllowed,
     List<String> waitsFor,
     List<String> guidance,
@@ -69,6 +72,7 @@ public record AgencyRequestPage(
         ProtectionLinks.ofCase(view),
         target.stepId(),
         target.dueDate().map(LondonTime::format).orElse(""),
+        target.passedDate().map(LondonTime::format).orElse(""),
         target.timeAllowed(),
         target.waitsFor(),
         target.guidance(),

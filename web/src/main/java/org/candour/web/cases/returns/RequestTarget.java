@@ -30,9 +30,13 @@ import org.candour.engine.validation.Journal;
  *
  * @param step the step that agencies answer; empty if the review has none that applies
  * @param national the report's national date, if the referral was late
+ * @param passedDate the policy's due date, if it has passed
  */
 record RequestTarget(
-    ReviewStatus review, Optional<StepStatus> step, Optional<NationalDeadline> national) {
+    ReviewStatus review,
+    Optional<StepStatus> step,
+    Optional<NationalDeadline> national,
+    Optional<LocalDate> passedDate) {
   /** Selects the named step, or else the one that is most in need of a request. */
   static RequestTarget of(CaseView view, ReviewStatus review, String named) {
     List<StepStatus> steps =
@@ -40,13 +44,16 @@ record RequestTarget(
             .filter(step -> step.step().owner() instanceof Owner.ByAgency)
             .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
             .toList();
-    return new RequestTarget(
-        review,
+    Optional<StepStatus> selected =
         steps.stream()
             .filter(step -> step.step().id().equals(named))
             .findFirst()
-            .or(() -> steps.stream().min(Comparator.comparingInt(step -> rank(review, step)))),
-        view.nationalDeadline(review));
+            .or(() -> steps.stream().min(Comparator.comparingInt(step -> rank(review, step))));
+    return new RequestTarget(
+        review,
+        selected,
+        view.nationalDeadline(review),
+        selected.flatMap(step -> step.passedDate(view.assessment().about())));
   }
 
   private static int rank(ReviewStatus review, StepStatus step) {
@@ -99,7 +106,12 @@ record RequestTarget(
   List<String> guidance() {
     return Stream.concat(
             national
-                .map(date -> date.reminder() + " You can set an earlier due date below.")
+                .map(
+                    date ->
+                        date.reminder()
+                            + (passedDate.isPresent()
+                                ? ""
+                                : " You can set an earlier due date below."))
                 .stream(),
             review.openRequestFor(stepId()).stream()
                 .flatMap(status -> status.step().labels().guidance().stream()))
@@ -134,6 +146,9 @@ record RequestTarget(
    * late. In an audit of people, it is the deadline of the whole audit.
    */
   boolean takesDueDate() {
+    if (passedDate.isPresent()) {
+      return true;
+    }
     if (dueDate().isPresent() || !timeAllowed().isEmpty()) {
       return national.isPresent()
           || review.type().audit().filter(AuditRules::hasSubjects).isPresent();
@@ -146,6 +161,15 @@ record RequestTarget(
 
   /** Returns whether the agencies will have no due date unless the request gives one. */
   boolean needsDueDate() {
+    return passedDate.isPresent() || hasNoPolicyDate();
+  }
+
+  /** Returns whether an agency that is already selected has no date that it could have met. */
+  boolean hasUndatedAgency() {
+    return step.filter(status -> !status.needingOwnDate().isEmpty()).isPresent();
+  }
+
+  private boolean hasNoPolicyDate() {
     return !review.type().isMatter()
         && dueDate().isEmpty()
         && step.filter(status -> !status.step().isReplaced())

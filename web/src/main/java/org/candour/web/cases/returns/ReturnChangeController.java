@@ -49,10 +49,7 @@ public class ReturnChangeController extends AbstractReturnController {
       Control.date("until", "The due date")
           .required("Enter the new due date")
           .onlyIf(data -> data.is("do", DATE));
-  private static final Control<String> WHY =
-      Control.narrative("date-reason", "The reason")
-          .required("Enter why the due date is changing")
-          .onlyIf(data -> data.is("do", DATE));
+  private static final Control<String> WHY = Control.narrative("date-reason", "The reason");
   private static final Control<String> ANSWER =
       Control.text("answer")
           .required("Select the type of nil return")
@@ -82,6 +79,7 @@ public class ReturnChangeController extends AbstractReturnController {
       String due,
       String meeting,
       boolean takesDueDate,
+      boolean needsReason,
       List<Option> people,
       List<Option> nilResponses) {}
 
@@ -114,7 +112,7 @@ public class ReturnChangeController extends AbstractReturnController {
               tab.sendsEmail(view.caller()));
       case DATE ->
           new ReturnChangeCommand.ChangeReturnDueDate(
-              review, step, agency, UNTIL.get(data), WHY.get(data));
+              review, step, agency, UNTIL.get(data), WHY.find(data).orElse(""));
       case NIL ->
           new ReturnChangeCommand.RecordNilReturn(
               review, step, agency, ANSWER.get(data), GIVEN_BY.get(data));
@@ -142,14 +140,24 @@ public class ReturnChangeController extends AbstractReturnController {
   }
 
   private FormFlow flow(CaseView view) {
+    Control<String> why =
+        needsReason(view) ? WHY.required("Enter why the due date is changing") : WHY;
     return FormFlow.of(form -> page(view))
         .controls(CHANGE, PERSON)
         .check(data -> data.is("do", CONTACT) ? newContact(data).validate() : List.of())
-        .controls(UNTIL, WHY, ANSWER, GIVEN_BY, REASON)
+        .controls(UNTIL, why.onlyIf(data -> data.is("do", DATE)), ANSWER, GIVEN_BY, REASON)
         .refusalAt("why", WHY.name())
         .refusalAt("contact.name", "contact-name")
         .refusalAt("contact.address", "contact-address")
         .refusalAt("contact.telephone", "contact-telephone");
+  }
+
+  /** An agency that was asked after the policy's date needs no reason for its first. */
+  private boolean needsReason(CaseView view) {
+    return view.assessment()
+        .step(review, step)
+        .filter(status -> status.needingOwnDate().contains(agency))
+        .isEmpty();
   }
 
   private FormPage page(CaseView view) {
@@ -172,6 +180,7 @@ public class ReturnChangeController extends AbstractReturnController {
             owed.dueDate().map(LondonTime::format).orElse(""),
             MoreTimeWarning.of(view, owed).forAnyDate(),
             owed.deadline().isPresent(),
+            needsReason(view),
             people,
             owed.nilResponses()));
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.web.TestPageRenderer.formData;
 import static org.candour.web.TestPageRenderer.rendered;
 
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,8 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
 import org.candour.web.common.form.FormData;
@@ -208,11 +212,41 @@ class RequestPagesTest {
         .doesNotContainPattern("returns due\\?\\s*(<[^>]*>)?\\s*\\(optional");
     assertThat(form.dueDate().error(blank)).isPresent();
 
-    CaseView dated = CasePageFixture.rapidReview().advance().view();
+    CasePageFixture fixture = CasePageFixture.rapidReview().advance();
+    Instant lastDay = LondonTime.startOf(target(fixture.view()).dueDate().orElseThrow());
+    CaseView dated = fixture.view(Engine.assess(fixture.caseFile(), CasePageFixture.NOW, lastDay));
+    assertThat(target(dated).dueDate()).isPresent();
     assertThat(
             new AgencyRequestForm(target(dated), dated.assessment().facts(), blank)
                 .dueDate()
                 .error(blank))
+        .isEmpty();
+  }
+
+  @Test
+  void say_that_the_policys_date_has_passed_and_ask_for_one_for_a_new_agency_only() {
+    CasePageFixture fixture = CasePageFixture.rapidReview().advance();
+    LocalDate policy = target(fixture.view()).dueDate().orElseThrow();
+    Instant after = LondonTime.endOf(policy.plusDays(30));
+    CaseView view = fixture.view(Engine.assess(fixture.caseFile(), after, after));
+    FormData another = formData("agencies", "org-1");
+    AgencyRequestForm form =
+        new AgencyRequestForm(target(view), view.assessment().facts(), another);
+
+    assertThat(
+            rendered(
+                "returns/ask.vm", AgencyRequestPage.of(view, form, List.of(), true, List.of())))
+        .contains(
+            LondonTime.format(policy) + "</strong> has passed",
+            "only for the agencies that you are asking now. For example")
+        .doesNotContain("Returns are due on");
+    assertThat(form.dueDate().error(another)).isPresent();
+
+    FormData message = formData("words", "Look at March.");
+    assertThat(
+            new AgencyRequestForm(target(view), view.assessment().facts(), message)
+                .dueDate()
+                .error(message))
         .isEmpty();
   }
 
