@@ -1,6 +1,7 @@
 package org.candour.config.paths;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.LocalDate;
 import java.util.Arrays;
@@ -118,17 +119,7 @@ class ExceptionsTest {
   }
 
   private void give(String day, String due) {
-    driver
-        .on(day)
-        .because("Invented.")
-        .does(
-            new AgencyEvent.AgenciesAsked(
-                CaseDriver.REVIEW,
-                "returns",
-                Set.of("hospital"),
-                Optional.of(LocalDate.parse(due)),
-                false,
-                Map.of()));
+    driver.on(day).because("Invented.").does(dueOn("hospital", due));
   }
 
   @Test
@@ -277,6 +268,39 @@ class ExceptionsTest {
     assertThat(returnOf("police").status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
     assertThat(returnOf("hospital").status()).isEqualTo(AgencyReturn.Status.OUTSTANDING);
     assertThat(driver.step("returns").needingOwnDate()).containsExactly("hospital");
+  }
+
+  @Test
+  void only_the_first_date_of_an_agency_that_is_asked_late_needs_no_authority() {
+    Framework policy =
+        PolicyFixtures.parse(
+            POLICY
+                .replace("posts: { ", "posts: { director: { name: Director }, ")
+                .replace(
+                    "needed until: decide",
+                    "needed until: decide, extension: { by: director, rule: NS-01 }"));
+    CaseDriver late =
+        CaseDriver.of(policy)
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+    late.does(late.agencies("police")).on("2026-03-17").does(late.agencies("hospital"));
+    late.does(dueOn("hospital", "2026-03-20"));
+
+    for (String agency : List.of("police", "hospital")) {
+      assertThatThrownBy(() -> late.because("Invented.").does(dueOn(agency, "2026-03-24")))
+          .hasMessageContaining("can only be extended by");
+    }
+  }
+
+  private static JournalEvent dueOn(String agency, String day) {
+    return new AgencyEvent.AgenciesAsked(
+        CaseDriver.REVIEW,
+        "returns",
+        Set.of(agency),
+        Optional.of(LocalDate.parse(day)),
+        false,
+        Map.of());
   }
 
   private AgencyReturn returnOf(String agency) {
