@@ -1,5 +1,6 @@
 package org.candour.web.cases.steps;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.common.command.CaseCommand;
@@ -9,7 +10,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /** A step's form that was sent with the button that emails its notice. */
-record NoticeSubmission(StepForm form, NoticePanel panel, FormData data) {
+record NoticeSubmission(StepForm form, NoticePanel panel, FormData data, LocalDate today) {
   private static final String TOLD = "told";
 
   /** Whether the user has told those who cannot be emailed, so that the step is done. */
@@ -19,7 +20,7 @@ record NoticeSubmission(StepForm form, NoticePanel panel, FormData data) {
 
   /** Refuses what an email alone would not keep. */
   List<FieldError> errors() {
-    if (CommandOptionFields.isPastEvent(data)) {
+    if (CommandOptionFields.isPastEvent(data) && !CommandOptionFields.saysOnly(today, data)) {
       return List.of(
           FieldError.input(
               "happened",

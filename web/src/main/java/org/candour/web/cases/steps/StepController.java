@@ -38,6 +38,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReviewStatus;
@@ -377,7 +378,9 @@ public class StepController extends AbstractTaskController {
 
   private Response sendNotice(CaseView view, FormData data) {
     NoticePanel panel = noticePanel(view);
-    NoticeSubmission notice = new NoticeSubmission(requireForm(view, data), panel, data);
+    NoticeSubmission notice =
+        new NoticeSubmission(
+            requireForm(view, data), panel, data, LondonTime.dayOf(view.assessment().about()));
     // The user records the step once they have told those who cannot be emailed.
     String next =
         notice.recordsStep() || panel.others().isEmpty()

@@ -43,9 +43,12 @@ public final class CommandOptionFields {
       return data;
     }
     FormData report = data.with(BASIS.name(), "report").with(INFERRED, "yes");
-    return HAPPENED.find(report).equals(Optional.of(new OnDate(today)))
-        ? report.with(BASIS.name(), "act")
-        : report;
+    return saysOnly(today, report) ? report.with(BASIS.name(), "act") : report;
+  }
+
+  /** Whether a report gives this day as when it happened, without a time. */
+  public static boolean saysOnly(LocalDate day, FormData report) {
+    return HAPPENED.find(report).equals(Optional.of(new OnDate(day)));
   }
 
   static boolean isReportOnly(FormData data) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
@@ -15,6 +16,7 @@ import org.candour.application.messaging.mail.NoticeView.Sending;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("On the page of a step, a notice")
 class NoticePanelTest {
+  private static final LocalDate TODAY = LondonTime.dayOf(CasePageFixture.NOW);
+
   private static final Person ANN = new Person(new PersonId("ann"), "Ann Field");
   private static final Person BEN = new Person(new PersonId("ben"), "Ben Ford");
 
@@ -175,7 +179,14 @@ class NoticePanelTest {
     assertThat(submission(FormData.empty()).commands())
         .singleElement()
         .isInstanceOf(ProgressCommand.SendNotice.class);
-    assertThat(submission(FormData.empty().with("basis", "report")).errors())
+  }
+
+  @Test
+  void is_sent_today_on_behalf_of_its_owner_but_never_in_the_past() {
+    FormData reported = FormData.empty().with("basis", "report");
+
+    assertThat(submission(reported.with("happened", TODAY)).errors()).isEmpty();
+    assertThat(submission(reported.with("happened", TODAY.minusDays(1))).errors())
         .extracting(FieldError::control)
         .containsExactly("happened");
   }
@@ -187,6 +198,9 @@ class NoticePanelTest {
     NoticeView notice =
         RecordCopy.with(notice(List.of("The Panel"), Optional.empty()), "goesOutside", true);
     return new NoticeSubmission(
-        StepForm.of(view, target, data).orElseThrow(), NoticePanel.of(notice, "/notice", ""), data);
+        StepForm.of(view, target, data).orElseThrow(),
+        NoticePanel.of(notice, "/notice", ""),
+        data,
+        TODAY);
   }
 }
