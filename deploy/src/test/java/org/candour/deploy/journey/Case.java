@@ -15,7 +15,8 @@ import org.candour.deploy.simulation.SimulatedPartnership.Urgency;
 
 /** One case of a journey, and the people who work on it. */
 final class Case {
-  private static final int MOST_VISITS = 5;
+  /** An impact check takes one visit for each action, and a thorough user adds many. */
+  private static final int MOST_VISITS = 12;
 
   private final Setting setting;
   private final Story story;
