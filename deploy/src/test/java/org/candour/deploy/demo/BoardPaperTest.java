@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.config.BundledFrameworks;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.proof.ByteString;
@@ -47,9 +48,10 @@ class BoardPaperTest {
               "has no recorded decision after 10 months.",
               "It is waiting for a return from Central and North West London",
               "It is waiting for returns from 3 agencies.",
+              "A national duty is overdue: Submit the serious incident notification (Council).",
               "MK-2026-0004",
               "was decided, but its report is not recorded as sent",
-              "to the national Panel.",
+              "to the national Panel. It has waited",
               "has an overdue task.",
               "to check the impact of a completed action.",
               "has waited 10 months",
@@ -69,6 +71,11 @@ class BoardPaperTest {
           .asString()
           .contains("No recorded decision after 10 months.")
           .doesNotContain("Also:", "No due date", "RISK-2026-0001");
+      assertThat(fixture.casework.late().list(unit).orElseThrow().ofKind(LateItem.Kind.REVIEW))
+          .as("for a reader who cannot open the case, a type that is never false")
+          .extracting(item -> item.withoutTypedText().title())
+          .contains("Review", "Rapid Review (child)")
+          .doesNotContain("Safeguarding Adult Review");
       assertThat(fixture.periodReport(unit, "child-death-highlight-report", "2027-01").toString())
           .as("for a group with no members")
           .containsPattern("In the work of the Child Death Group, (nothing|\\d)")

@@ -417,7 +417,7 @@ class ScrutinyAuditTest {
             String.join(
                 " ",
                 "The auditor fully agreed with the decision in 1 of 3 cases, partly agreed in 1 and disagreed in 1.",
-                "The sample was %d of the %d eligible cases, chosen at random. A decision that awaited a response or endorsement was not eligible."
+                "The sample was %d of the %d eligible cases, chosen at random. Imported reviews, and decisions that were not yet final, were not eligible."
                     .formatted(decided, decided),
                 "The audit covered 3 of %d cases in the sample.".formatted(decided),
                 "Without seeing the outcome, the auditor reached the same decision in 1 of 3 cases.",
@@ -696,7 +696,7 @@ class ScrutinyAuditTest {
                 .document()
                 .toString())
         .contains(
-            "The auditor fully agreed with the decision in the only case. The sample was the only eligible case. A decision that awaited a response or endorsement was not eligible.",
+            "The auditor fully agreed with the decision in the only case. The sample was the only eligible case. Imported reviews, and decisions that were not yet final, were not eligible.",
             "Imported reviews, and cases that the auditor cannot read, are not eligible.");
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();

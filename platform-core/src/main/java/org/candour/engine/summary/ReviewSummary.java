@@ -246,6 +246,15 @@ public record ReviewSummary(
     return decision.flatMap(Decision::called).orElse(typeName);
   }
 
+  /**
+   * Returns its name for someone who may not know its outcome. Once that has been given, its type
+   * could misdescribe the work that follows.
+   */
+  public String nameWithoutOutcome() {
+    boolean given = decision.isPresent() && limit.filter(first -> first.met().isEmpty()).isEmpty();
+    return given && kind == Kind.REVIEW ? "Review" : typeName;
+  }
+
   /** Returns what follows its name if its dates were not recorded as they happened. */
   public String originNote() {
     if (imported()) {

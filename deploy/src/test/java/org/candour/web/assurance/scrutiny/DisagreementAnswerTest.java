@@ -96,6 +96,10 @@ class DisagreementAnswerTest {
         "Enter the partnership’s response");
 
     demo.advance(Duration.ofDays(200));
+    assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
+        .as("a challenge beside work that has waited longer")
+        .contains("It has also been challenged or sent back.");
+
     Response answered =
         new ChallengeAnswerForm(demo.casework().cases(), UNIT, reference)
             .submit(
@@ -122,7 +126,8 @@ class DisagreementAnswerTest {
 
     demo.advance(Duration.ofDays(100));
     assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
-        .containsSubsequence("has waited 3 months", "for the Rapid Review Group to decide again.");
+        .containsSubsequence("has waited 3 months", "for the Rapid Review Group to decide again.")
+        .doesNotContain("It has also been challenged");
   }
 
   @Test

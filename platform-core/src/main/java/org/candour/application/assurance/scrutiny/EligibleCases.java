@@ -38,7 +38,7 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
             + frame.decided(count)
             + ". "
             + SamplingFrame.NOT_AUDITABLE
-            + " Nor is a decision that awaits a response or endorsement.";
+            + " Nor is a decision that is not yet final.";
     if (auditedBefore == 0) {
       return eligible;
     }

@@ -103,7 +103,7 @@ record WorksheetTotals(
                         + sample.population()
                         + " eligible cases, chosen at random")
                 + audit.joint().map(joint -> ". " + sizeOf(joint.figure())).orElse("")
-                + ". A decision that awaited a response or endorsement was not eligible"));
+                + ". Imported reviews, and decisions that were not yet final, were not eligible"));
     long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
     lines.add(
         new Section.Line(

@@ -2,6 +2,7 @@ package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
@@ -31,7 +32,10 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
                   .map(to -> to.isNationalPanel() ? "the national Panel" : to.displayText())
                   .toList());
       return line(
-          "was decided, but its report is not recorded as sent", "to " + recipients + ".", delay());
+          "was decided, but its report is not recorded as sent",
+          "to " + recipients + ".",
+          delay(),
+          progress.orElseThrow().holdingUp(unsent.get(), item));
     }
 
     LateTask lead = item.lead();
@@ -94,6 +98,22 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
                     : "Next: " + worst.name() + " (" + worst.owner() + ").");
   }
 
+  /** A board must hear of these, even if the review is waiting for something else. */
+  private Stream<String> missedNationalDuties() {
+    return progress.stream()
+        .flatMap(
+            words ->
+                words.missedNationalDuties(item).stream().filter(task -> !words.isNext(task, item)))
+        .map(task -> "A national duty is overdue: " + task.name() + " (" + task.owner() + ").");
+  }
+
+  private String challenge() {
+    boolean behindWorse =
+        item.tasks().stream().anyMatch(task -> task.standing() == Standing.CHALLENGED)
+            && item.tasks().get(0).standing() != Standing.CHALLENGED;
+    return behindWorse ? "It has also been challenged or sent back." : "";
+  }
+
   private String timeSince(LateTask task) {
     return SummaryLine.time(task.first().orElseThrow(), day);
   }
@@ -107,7 +127,8 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
         lead.dates().map(dates -> dateLabel(lead) + LateBlocks.shortDate(dates.first())).orElse(""),
         subject(),
         position,
-        Stream.concat(Stream.of(details), Stream.of(reason))
+        Stream.of(Stream.of(details), missedNationalDuties(), Stream.of(challenge(), reason))
+            .flatMap(Function.identity())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" ")),
         overdue);

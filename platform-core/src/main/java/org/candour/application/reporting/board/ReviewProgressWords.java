@@ -12,6 +12,7 @@ import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -74,6 +75,32 @@ record ReviewProgressWords(
                 .thenComparing(task -> task.rank().position()));
   }
 
+  /** Returns what is overdue under a national rule, apart from the review's own time limits. */
+  List<LateTask> missedNationalDuties(LateItem item) {
+    Set<String> national =
+        Stream.concat(framework.ofCase().stream(), framework.pathway(review.type()).stream())
+            .flatMap(
+                type ->
+                    type.steps().stream().filter(step -> !FirstLimit.stepsOf(type).contains(step)))
+            .filter(step -> step.limits().stream().anyMatch(limit -> limit.rule().national()))
+            .map(Step::taskName)
+            .collect(Collectors.toSet());
+    return item.tasks().stream()
+        .filter(task -> task.standing() == LateItem.Standing.OVERDUE && !task.ofReview())
+        .filter(task -> national.contains(task.name()))
+        .toList();
+  }
+
+  /** Whether the task that is named as the next one is this late one. */
+  boolean isNext(LateTask late, LateItem item) {
+    return next(item).flatMap(task -> listed(task, item)).filter(late::equals).isPresent();
+  }
+
+  /** Returns a sentence about the task that a duty is waiting for, if that is another task. */
+  String holdingUp(Step.Obligation duty, LateItem item) {
+    return next(item).filter(task -> !task.step().equals(duty.id())).map(this::sentence).orElse("");
+  }
+
   ReviewProgressWords onlyListedIn(LateItem item) {
     return new ReviewProgressWords(
         framework,
@@ -113,6 +140,11 @@ record ReviewProgressWords(
     if (task.kind().isForAgency()) {
       return Optional.of(forAgencies(task));
     }
+    if (othersStep(task).filter(step -> step.owner() instanceof Owner.Outside).isPresent()) {
+      return Optional.of(
+          "for " + owner(task).inSentence(framework) + ", and no answer is recorded.");
+    }
+
     boolean unnamed =
         step(task)
             .filter(step -> step.labels().task().isEmpty() && step.name().equals(name(task)))
@@ -139,7 +171,7 @@ record ReviewProgressWords(
   }
 
   private String name(Task task) {
-    String name = groupStep(task).map(Step::taskName).orElse(task.name());
+    String name = othersStep(task).map(Step::taskName).orElse(task.name());
     return step(task)
         .filter(step -> step.taskName().equals(name))
         .map(step -> nameOf(framework, review, step))
@@ -157,27 +189,31 @@ record ReviewProgressWords(
   }
 
   private OwedTask.Party owner(Task task) {
-    return groupStep(task)
+    return othersStep(task)
         .map(step -> OwedTask.Party.of(step.owner()))
         .orElseGet(() -> OwedTask.Party.of(task.owner()));
   }
 
-  /** The business unit books and records a group's step, but the group owes it. */
-  private Optional<Step> groupStep(Task task) {
+  /** The business unit books a group's step, and records anyone's, but their owner owes it. */
+  private Optional<Step> othersStep(Task task) {
     return step(task)
-        .filter(step -> step.owner() instanceof Owner.OfBody)
         .filter(
             step ->
-                task.kind() == Task.Kind.BOOK
-                    || task.kind() == Task.Kind.DECIDE_AT_MEETING
-                    || task.kind() == Task.Kind.APPROVE
-                    || task.name().equals(step.taskName()));
+                step.owner() instanceof Owner.OfBody
+                    ? isForMeeting(task) || task.name().equals(step.taskName())
+                    : task.owner().isBusinessUnit() && task.name().equals(step.taskName()));
+  }
+
+  private static boolean isForMeeting(Task task) {
+    return task.kind() == Task.Kind.BOOK
+        || task.kind() == Task.Kind.DECIDE_AT_MEETING
+        || task.kind() == Task.Kind.APPROVE;
   }
 
   private Optional<Step> step(Task task) {
-    return framework
-        .pathway(review.type())
-        .filter(type -> task.kind().isStep() && task.review().equals(review.review()))
+    boolean ofCase = task.review().equals(ReviewType.OF_CASE);
+    return (ofCase ? framework.ofCase() : framework.pathway(review.type()))
+        .filter(type -> task.kind().isStep() && (ofCase || task.review().equals(review.review())))
         .flatMap(type -> type.step(task.step()));
   }
 }

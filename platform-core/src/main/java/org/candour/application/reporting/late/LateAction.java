@@ -72,12 +72,14 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
   String origin(boolean open) {
     return review.imported()
         ? "past reviews"
-        : (open ? review.name() : review.typeName()) + " " + review.reference();
+        : (open ? review.name() : review.nameWithoutOutcome()) + " " + review.reference();
   }
 
   @Override
   public String typeName() {
-    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER ? "" : review.typeName();
+    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER
+        ? ""
+        : review.nameWithoutOutcome();
   }
 
   @Override

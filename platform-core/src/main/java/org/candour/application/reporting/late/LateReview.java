@@ -90,7 +90,9 @@ record LateReview(
 
   @Override
   public String typeName() {
-    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER ? "" : review.typeName();
+    return review.imported() || review.kind() == ReviewSummary.Kind.MATTER
+        ? ""
+        : review.nameWithoutOutcome();
   }
 
   @Override
@@ -109,7 +111,7 @@ record LateReview(
     if (review.imported()) {
       return new FullReviews(sources.request().framework()).name(review) + review.originNote();
     }
-    return open ? review.name() : review.typeName();
+    return open ? review.name() : review.nameWithoutOutcome();
   }
 
   private Optional<Quote> matterTitle(LateSources sources) {

@@ -101,6 +101,6 @@ public final class ReviewSummaries {
 
   /** Returns a review's name, which discloses its outcome only to a reader who can open it. */
   public String nameOf(ReviewSummary review) {
-    return canOpen(review) ? review.name() : review.typeName();
+    return canOpen(review) ? review.name() : review.nameWithoutOutcome();
   }
 }
