@@ -53,12 +53,14 @@ final class LimitExceptions {
   /**
    * A limit that counts.
    *
-   * @param deadline that of the step which answers for it
+   * @param deadline the one that sets its date
+   * @param answering that of the step which its timing describes, and after which it is named
    * @param missed the day from which it counts as missed
    */
   private record Counted(
       boolean first,
       StepDeadline deadline,
+      StepDeadline answering,
       Timing timing,
       Optional<LocalDate> missed,
       Optional<Settlement> settlement) {
@@ -66,9 +68,9 @@ final class LimitExceptions {
     ExceptionItem as(Detail detail, LocalDate arose, Optional<Settlement> settled) {
       return new ExceptionItem(
           detail,
-          deadline.step(),
-          deadline.stepName(),
-          ReviewWork.ownerOf(deadline),
+          answering.step(),
+          answering.stepName(),
+          ReviewWork.ownerOf(answering),
           arose,
           Optional.of(timing),
           settled);
@@ -145,18 +147,29 @@ final class LimitExceptions {
 
   List<ReviewExceptions.Limit> counted() {
     return counted.stream()
-        .map(limit -> new ReviewExceptions.Limit(nameOf(limit), limit.first(), limit.timing()))
+        .map(
+            limit ->
+                new ReviewExceptions.Limit(
+                    limit.answering().stepName(), limit.first(), limit.timing()))
         .sorted(Comparator.comparing(limit -> limit.timing().due()))
         .toList();
   }
 
-  /** The first time limit is done with its last step, whose own due date may differ. */
-  private String nameOf(Counted limit) {
-    return underFirst.stream()
-        .filter(due -> limit.first() && due.met().isPresent() && limit.timing().done().isPresent())
-        .max(Comparator.comparing(due -> due.met().orElseThrow().start()))
-        .orElse(limit.deadline())
-        .stepName();
+  /**
+   * The first time limit is met by its last step, which may have another due date or none. Until
+   * then, a step that is done does not answer for it.
+   */
+  private StepDeadline answering(StepDeadline dated, Optional<LocalDate> done) {
+    Stream<StepDeadline> measured = work.pathways().stream().flatMap(LimitExceptions::ofFirstSteps);
+    if (done.isPresent()) {
+      return measured
+          .filter(due -> due.met().map(EventTime::day).equals(done))
+          .max(Comparator.comparing(due -> due.met().orElseThrow().start()))
+          .orElse(dated);
+    }
+    return dated.met().isEmpty()
+        ? dated
+        : measured.filter(due -> due.met().isEmpty()).findFirst().orElse(dated);
   }
 
   /** A policy that lets no one extend a limit does not record whether more time was agreed. */
@@ -183,10 +196,14 @@ final class LimitExceptions {
   }
 
   private static Stream<StepDeadline> underFirstLimit(ReviewStatus pathway) {
+    return ofFirstSteps(pathway).filter(LimitExceptions::binds);
+  }
+
+  private static Stream<StepDeadline> ofFirstSteps(ReviewStatus pathway) {
     Set<String> steps = firstSteps(pathway).stream().map(Step::id).collect(Collectors.toSet());
     return Stream.concat(
-        ReviewWork.deadlinesOf(pathway).filter(due -> binds(due) && steps.contains(due.step())),
-        pathway.former().stream().flatMap(former -> underFirstLimit(former.review())));
+        ReviewWork.deadlinesOf(pathway).filter(due -> steps.contains(due.step())),
+        pathway.former().stream().flatMap(former -> ofFirstSteps(former.review())));
   }
 
   private static boolean binds(StepDeadline due) {
@@ -206,6 +223,7 @@ final class LimitExceptions {
                 new Counted(
                     true,
                     due,
+                    answering(due, done),
                     new Timing(
                         due.extendedFrom().orElse(limit.due()),
                         limit.due(),
@@ -258,6 +276,7 @@ final class LimitExceptions {
             : ending().or(() -> missed.map(Settlement::on));
     return new Counted(
         false,
+        due,
         due,
         new Timing(due.extendedFrom().orElse(day), day, done, due.met().flatMap(due::lateAt)),
         missed,

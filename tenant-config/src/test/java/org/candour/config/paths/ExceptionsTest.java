@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.exceptions.ExceptionLine;
 import org.candour.config.PolicyFixtures;
@@ -163,6 +164,44 @@ class ExceptionsTest {
     assertThat(items(driver))
         .extracting(ExceptionItem::detail)
         .containsExactly(Detail.FIRST_LIMIT_MISSED);
+  }
+
+  @Test
+  void a_limit_that_ends_with_the_sending_names_the_step_that_its_dates_describe() {
+    String policy =
+        POLICY.replace("    steps:\n", "    measured by: [decide, send]\n    steps:\n")
+            + "      send: { duty: Send, who: manager, after: [decide], rule: NS-01,"
+            + " set by case: At once. }\n";
+    CaseDriver sending =
+        CaseDriver.of(PolicyFixtures.parse(policy))
+            .post("manager")
+            .by("manager")
+            .on("2026-03-02")
+            .refers("local", "police", Map.of(), Map.of());
+    sending.does(sending.done("notify")).on("2026-04-05");
+    assertThat(firstLimit(sending))
+        .containsExactly("What next: Not yet done", "What next: Not done");
+
+    sending.does(sending.decides("decide", "none", Map.of()));
+    assertThat(firstLimit(sending)).containsExactly("Send: Not yet done", "Send: Not done");
+
+    sending.on("2026-04-06").does(sending.done("send"));
+    assertThat(firstLimit(sending)).containsExactly("Send: 7 days late", "Send: 7 days late");
+  }
+
+  /** Returns the first limit as an exception, and as a row of a worksheet's timing. */
+  private List<String> firstLimit(CaseDriver of) {
+    CaseExceptions found = CaseExceptions.of(summary(of), FRAMEWORK);
+    return Stream.concat(
+            found.lines().stream().map(line -> line.note() + ": " + line.when()),
+            found.limits().stream()
+                .filter(limit -> limit.first())
+                .map(
+                    limit ->
+                        limit.name()
+                            + ": "
+                            + limit.timing().lateBy().map(by -> by + " late").orElse("Not done")))
+        .toList();
   }
 
   @Test
