@@ -26,6 +26,7 @@ import org.candour.domain.time.CountingConvention;
 import org.candour.domain.time.Days;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.WorkingDays;
+import org.candour.engine.progress.FirstLimit;
 
 /** Short descriptions of a step, for cards and tables. */
 public record StepSummary(Framework framework, ReviewType review, Step step) {
@@ -85,20 +86,57 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   }
 
   /**
-   * Describes each time limit where there is room to do so in full: with the policy's own words for
-   * what starts it, and labelled as local or national if the step has both.
+   * A time limit in words.
+   *
+   * @param assumed what the policy assumes where its source is unclear; otherwise empty
    */
-  public List<String> deadlinesInFull() {
+  public record FullDeadline(String text, String assumed) {}
+
+  /**
+   * Describes each time limit where there is room to do so in full: with the policy's own words for
+   * what starts it, and labelled as local or national if there are both. A decision with no
+   * national limit of its own is given the one for sending it.
+   */
+  public List<FullDeadline> deadlinesInFull() {
     List<TimeLimit> dated = limits().stream().filter(limit -> limit.shape().hasDeadline()).toList();
+    List<FullDeadline> later =
+        dated.stream().anyMatch(limit -> limit.rule().national())
+            ? List.of()
+            : nationalAfterwards();
     if (dated.isEmpty()) {
-      return List.of(
-          limits().stream().findFirst().map(limit -> limit(limit, true)).orElse(NOT_SET));
+      String none = limits().stream().findFirst().map(limit -> limit(limit, true)).orElse(NOT_SET);
+      return Stream.concat(Stream.of(new FullDeadline(none, "")), later.stream()).toList();
     }
-    boolean both = dated.stream().map(limit -> limit.rule().national()).distinct().count() > 1;
-    return dated.stream()
-        .map(limit -> (both ? origin(limit) : "") + limit(limit, true))
+    boolean both =
+        !later.isEmpty()
+            || dated.stream().map(limit -> limit.rule().national()).distinct().count() > 1;
+    return Stream.concat(
+            dated.stream().map(limit -> inFull(limit, both ? origin(limit) : "", "")),
+            later.stream())
         .distinct()
         .toList();
+  }
+
+  /** Returns the national limits of the later steps that say whether the review was on time. */
+  private List<FullDeadline> nationalAfterwards() {
+    return FirstLimit.stepsOf(review).stream()
+        .filter(later -> !later.equals(step) && review.precedes(step.id(), later.id()))
+        .flatMap(
+            later ->
+                later.limits().stream()
+                    .filter(limit -> limit.rule().national() && limit.shape().hasDeadline())
+                    .map(
+                        limit ->
+                            inFull(
+                                limit,
+                                origin(limit),
+                                ", to " + Sentence.uncapitalise(later.taskName()))))
+        .toList();
+  }
+
+  private FullDeadline inFull(TimeLimit limit, String prefix, String suffix) {
+    return new FullDeadline(
+        prefix + limit(limit, true) + suffix, limit.rule().assumed().orElse(""));
   }
 
   private static String origin(TimeLimit limit) {

@@ -23,7 +23,10 @@ public record RulesComparison(String partnership, String review, List<Decision> 
    * @param notes what is decided, if there are several decisions, and who recommends it
    */
   public record Decision(
-      String decider, List<String> notes, String quorum, List<String> timeLimits) {}
+      String decider,
+      List<String> notes,
+      String quorum,
+      List<StepSummary.FullDeadline> timeLimits) {}
 
   /** Describes the first type of review that leads to a decision; empty if there is none. */
   static Optional<RulesComparison> of(Framework framework) {

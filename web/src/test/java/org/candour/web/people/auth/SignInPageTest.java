@@ -80,7 +80,9 @@ class SignInPageTest {
                         "Learning and Improvement Panel",
                         "decides what level",
                         "Not set",
-                        "10 weeks"),
+                        "10 weeks",
+                        "Assumed:",
+                        "ten weeks"),
             itsChair ->
                 assertThat(itsChair)
                     .containsSubsequence(
@@ -95,8 +97,10 @@ class SignInPageTest {
                     .containsSubsequence(
                         "Rapid Review Group",
                         "Not set",
-                        "Working day 14, where day 1 is when the notification was received")
-                    .doesNotContain("Local:", "recommendation"));
+                        "Local: Working day 14, where day 1 is when the notification was received",
+                        "National: Working day 15",
+                        "to send the outcome to the national Panel")
+                    .doesNotContain("Assumed:", "recommendation"));
     assertThat(Jsoup.parse(html).select("tbody tr:first-child li")).hasSize(2);
   }
 
