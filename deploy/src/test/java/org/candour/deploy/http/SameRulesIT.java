@@ -42,7 +42,15 @@ class SameRulesIT extends AbstractHttpTestCase {
 
   @TestFactory
   Stream<DynamicTest> refusals() {
-    return Stream.of(atMeeting(), inCase(), inReport(), atSignOff(), inPlan(), inPublic(), onDuty())
+    return Stream.of(
+            atMeeting(),
+            inCase(),
+            inRequest(),
+            inReport(),
+            atSignOff(),
+            inPlan(),
+            inPublic(),
+            onDuty())
         .flatMap(List::stream)
         .map(
             refusal ->
@@ -364,6 +372,38 @@ class SameRulesIT extends AbstractHttpTestCase {
                 unit,
                 record,
                 "{'do': 'correct', 'place': 3, 'field': 'reason', 'value': 'Injured.'}")));
+  }
+
+  private static List<Refusal> inRequest() {
+    RawHttpUser unit = businessUnit();
+    String referral =
+        """
+        {'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': 'Sorrel Underhay'},
+        'answers': {'reason': 'Injured.'}, 'basis': 'report', 'happened': '%s'}""";
+    String record =
+        created(unit, MK + "/cases", referral.formatted(TestClock.today().minusDays(30)));
+    enter(
+        unit,
+        record,
+        "{'do': 'do-step', 'review': 'review-1', 'step': 'threshold-agreement', 'answer': 'strategy-meeting'}");
+    return List.of(
+        new Refusal(
+            "Enter the date when the returns are due",
+            Binds.CURRENT_VERSION,
+            () ->
+                unit.post(
+                    page(record) + "/reviews/review-1/agencies",
+                    "step",
+                    "agency-information",
+                    "agencies",
+                    "tvp"),
+            version ->
+                unit.api(
+                    "POST",
+                    record + "/reviews/review-1/steps/agency-information/requests",
+                    "{'do': 'request-returns', 'agencies': ['tvp']}",
+                    ApiVersionFallbacks.HEADER,
+                    version)));
   }
 
   private static List<Refusal> inPublic() {

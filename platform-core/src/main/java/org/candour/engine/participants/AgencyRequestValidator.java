@@ -17,6 +17,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Strictness;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -28,6 +29,11 @@ public record AgencyRequestValidator(
     Assessment assessment,
     Proposal proposal,
     ValidationResult result) {
+
+  /** The refusal of a request that gives no date, once the policy's has passed. */
+  public static final Reason DUE_DATE_NEEDED =
+      Reason.input(
+          "dueBy", "The policy’s due date has passed. Enter the date when the returns are due.");
 
   /** Validates the request against the step's current status. */
   public void validate(AgenciesAsked agenciesAsked, StepStatus status) {
@@ -58,7 +64,13 @@ public record AgencyRequestValidator(
     }
     if (agenciesAsked.dueOn().isPresent()) {
       validateDeadline(agenciesAsked, status);
+    } else if (!proposal.strictness().includes(Strictness.FULL)
+        && leavesUndated(agenciesAsked, status)) {
+      result.addNewestRequirement(
+          DUE_DATE_NEEDED,
+          "Returns were requested without a due date, after the policy’s had passed.");
     }
+
     ReturnPeriod period = ReturnPeriod.in(agenciesAsked.answers());
     if (period
         .from()
@@ -68,6 +80,13 @@ public record AgencyRequestValidator(
           Reason.input(
               AgenciesAsked.PERIOD_FROM, "The period to cover must start before it ends."));
     }
+  }
+
+  /** A reminder or a message is not the entry that would give the date. */
+  private static boolean leavesUndated(AgenciesAsked asked, StepStatus status) {
+    return !asked.again()
+        && asked.answers().isEmpty()
+        && status.needingOwnDate().stream().anyMatch(asked.agencies()::contains);
   }
 
   private String names(Set<String> agencies) {

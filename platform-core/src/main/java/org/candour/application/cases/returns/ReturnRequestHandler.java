@@ -38,6 +38,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.AgencyRequestValidator;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Strictness;
@@ -244,14 +245,17 @@ final class ReturnRequestHandler {
     append(individual, context.options().why(), EntryBasis.ACT);
   }
 
+  /** An earlier API version may leave the date out, and its request is recorded with a flag. */
   private void requireDueDate(Set<String> asked) {
-    if (context.options().strictness().includes(Strictness.FULL)
-        && step().needingOwnDate().stream().anyMatch(asked::contains)) {
-      throw RollbackException.refused(
-          Reason.input(
-              "dueBy",
-              "The policy’s due date has passed. Enter the date when these returns are due."));
+    Set<String> undated = new TreeSet<>(step().needingOwnDate());
+    undated.retainAll(asked);
+    if (undated.isEmpty()) {
+      return;
     }
+    if (context.options().strictness().includes(Strictness.FULL)) {
+      throw RollbackException.refused(AgencyRequestValidator.DUE_DATE_NEEDED);
+    }
+    append(List.of(asked(undated, Optional.empty(), Map.of())), Optional.empty(), EntryBasis.ACT);
   }
 
   private JournalEvent asked(

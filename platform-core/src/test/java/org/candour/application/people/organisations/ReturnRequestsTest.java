@@ -30,6 +30,7 @@ import org.candour.application.common.crypto.Secret;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepStatus;
@@ -225,6 +226,14 @@ class ReturnRequestsTest {
     assertThat(owed(missed, reference, mill).status()).isEqualTo(AgencyReturn.Status.NOT_RECEIVED);
   }
 
+  private static List<String> gaps(DirectoryFixture unit, String reference) {
+    return unit.view("ann", reference).history().stream()
+        .flatMap(entry -> entry.verdict().marks().stream())
+        .filter(flag -> flag.kind() == EntryFlag.Kind.GAP)
+        .map(EntryFlag::says)
+        .toList();
+  }
+
   @Test
   void an_earlier_api_version_may_leave_that_date_to_be_given_later_without_a_reason(TestStore db) {
     DirectoryFixture unit = DirectoryFixture.on(db);
@@ -249,6 +258,16 @@ class ReturnRequestsTest {
         service.execute(
             late.user("ann"), reference, requestBy(Set.of(mill), Optional.empty()), earlier));
     assertThat(owed(late, reference, mill).dueDate()).isEmpty();
+    assertThat(gaps(late, reference)).singleElement().asString().contains("without a due date");
+    assertThat(late.mails())
+        .filteredOn(mail -> mail.address().equals("jo@school.example"))
+        .hasSize(1);
+
+    String oak = late.addSchool("Oak School", "sam");
+    done(
+        service.execute(
+            late.user("ann"), reference, requestBy(Set.of(oak), Optional.of(given)), earlier));
+    assertThat(gaps(late, reference)).hasSize(1);
 
     done(
         service.change(
