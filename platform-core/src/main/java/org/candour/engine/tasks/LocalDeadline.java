@@ -42,6 +42,13 @@ public final class LocalDeadline {
         clock);
   }
 
+  /** Returns whether a clock can have such a deadline, so that a list reads tasks only if so. */
+  public static boolean isPossible(ReviewType type, ClockSnapshot clock) {
+    return lastStep(type, clock.caption())
+        .filter(step -> step.limits().stream().anyMatch(limit -> limit.shape().hasDeadline()))
+        .isPresent();
+  }
+
   /** Signing off or changing a report is due when the report must be sent. */
   private static boolean isFor(Task task, Step step, ReviewType type) {
     if (task.kind() == Task.Kind.SIGN_OFF_REPORT || task.kind() == Task.Kind.CHANGE_REPORT) {

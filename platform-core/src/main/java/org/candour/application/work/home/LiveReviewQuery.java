@@ -22,6 +22,7 @@ import org.candour.application.work.worklist.SubjectLabels;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.VisibleProgress;
 import org.candour.application.work.worklist.WorkListQueries;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.LocalDeadline;
@@ -43,7 +44,10 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     return lists.request();
   }
 
-  /** Returns the overdue reviews, then the delayed ones, then others by due date, without tasks. */
+  /**
+   * Returns the overdue reviews, then the delayed ones, then others by due date. Tasks are read
+   * only where they may give a local deadline.
+   */
   LiveReviews worstFirst(Set<String> overdue) {
     PartnershipId partnership = request().partnership();
     ProgressRepository progress = request().repository(ProgressRepository.class);
@@ -66,7 +70,22 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                                     && item.row().review().equals(key.review())))
             .toList();
     return new LiveReviews(
-        rows(visible(first).checkProgress(first), overdue), all.size(), 0, 0, List.of(), false);
+        rows(visible(first).check(first, this::mayHaveLocalDeadline), overdue),
+        all.size(),
+        0,
+        0,
+        List.of(),
+        false);
+  }
+
+  private boolean mayHaveLocalDeadline(ReviewItem item) {
+    return typeOf(item.row())
+        .flatMap(type -> item.row().clock().filter(clock -> LocalDeadline.isPossible(type, clock)))
+        .isPresent();
+  }
+
+  private Optional<ReviewType> typeOf(ReviewProgressRow row) {
+    return Optional.ofNullable(request().framework().reviews().get(row.type()));
   }
 
   private VisibleProgress visible(List<ReviewItem> items) {
@@ -155,7 +174,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .filter(task -> task.kind() == Task.Kind.RETURN)
             .flatMap(task -> task.dueBefore().stream())
             .min(Comparator.naturalOrder()),
-        Optional.ofNullable(request().framework().reviews().get(row.type()))
+        typeOf(row)
             .flatMap(
                 type ->
                     row.clock().flatMap(clock -> LocalDeadline.of(type, clock, review.tasks()))));

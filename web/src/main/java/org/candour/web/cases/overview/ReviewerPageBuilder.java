@@ -24,6 +24,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.tasks.LocalDeadline;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
@@ -65,7 +66,12 @@ public record ReviewerPageBuilder(
         tasks.stream().skip(1).toList(),
         ReviewProgress.of(review(), now())
             .clock()
-            .map(clock -> ClockView.of(new ReviewerMilestones(commission).addTo(clock), now()))
+            .map(
+                clock ->
+                    ClockView.of(
+                        new ReviewerMilestones(commission).addTo(clock),
+                        LocalDeadline.of(review(), clock),
+                        now()))
             .stream()
             .toList(),
         meeting().stream().toList(),
