@@ -173,7 +173,7 @@
       answers:
         what-is-known: Kayla's attendance rose from 61% to 94% after she moved to foster care. She was quieter last term. We did not know that she had been referred for mental health support.
         chronology:
-          - { day: T-350, event: Kayla was late for the tenth time that term. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
+          - { day: T-350, event: Kayla was late for school again. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
           - { day: T-275, event: Attendance fell to 61%., meaning: Stacey did not come to the attendance meeting., subject-seen: false, source: Register }
           - { day: T-110, event: Personal education plan meeting. Kayla said that she liked art and wanted to see Mason more often., subject-seen: true, source: Education plan }
           - { day: T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, source: Safeguarding log }
@@ -189,7 +189,15 @@
         chronology:
           - { day: T-138, event: New patient check with the foster carer., subject-seen: true, source: Patient record }
           - { day: T-48, event: Kayla was seen with headaches and poor sleep., meaning: She was given advice on sleep., subject-seen: true, source: Patient record }
-    - { by: grace-adeyemi, shared note: "The mental health trust expects to send its return tomorrow. The panel will want to know why Fernhill Fostering (fictional) did not pass on the appointment letter.", when: T-1 09:15 }
+    - by: grace-adeyemi
+      do: ask-agencies
+      review: review-1
+      step: agency-information
+      agencies: [cnwl]
+      days: [{ agency: cnwl, until: T+2 }]
+      why: We asked the trust to add its call records.
+      happened: T-1 09:10
+    - { by: grace-adeyemi, shared note: "The mental health trust will send its return before the panel meets. The panel will want to know why Fernhill Fostering (fictional) did not pass on the appointment letter.", when: T-1 09:15 }
     - by: colin-west
       when: T-1 11:20
       save: agency-information

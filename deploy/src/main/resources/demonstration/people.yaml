@@ -42,6 +42,7 @@
     - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
     - { id: hazel-morton, name: Hazel Morton, agency: mkcc, seats: [review-group/council-adults] }
     - { id: miriam-aldous, name: Miriam Aldous, listed as: Independent Reviewer }
+    - { id: petra-wynne, name: Petra Wynne, agency: org-3, listed as: Harbourlight Care (fictional) }
 
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"

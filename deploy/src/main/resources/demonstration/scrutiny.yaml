@@ -41,13 +41,13 @@
         scrutiny-verdict: agree
         information-sufficient: true
         criteria-applied: true
-        reasons-clear: false
-        scrutiny-point: The record says what was decided, but says less about the options that were rejected.
+        reasons-clear: true
+        scrutiny-point: The record says what was decided, and why.
     - do: save-report
       when: T-3 14:00
-      conclusions: The Rapid Review Group's decision was sound and made with all three partners present. Its reasons could be fuller.
+      conclusions: The Rapid Review Group's decision was sound and made with all three partners present. Its reasons were clear.
       recommendations:
-        - { text: Record why each other option was rejected. }
+        - { text: Use this decision as an example for new members. }
         - { text: Share the national Panel's feedback with the whole group at its next meeting. }
     - { do: submit-report, when: T-3 16:00 }
     - answer: diane-whitlock
@@ -56,7 +56,7 @@
       review: review-1
       recommendation: recommendation-1
       actions:
-        - { what: Add a prompt about rejected options to the chair's agenda., measure: Every decision in the next audit gives these reasons., agency: county-council, by: T+30 }
+        - { what: Add an anonymised example to the induction pack., measure: Every new member reads it before their first meeting., agency: county-council, by: T+30 }
     - answer: diane-whitlock
       when: T-2 11:15
       do: agree-actions

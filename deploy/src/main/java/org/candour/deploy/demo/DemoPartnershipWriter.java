@@ -1,6 +1,7 @@
 package org.candour.deploy.demo;
 
 import jakarta.inject.Inject;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ import org.candour.application.common.store.Store;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackWorkTrigger;
+import org.candour.application.messaging.mail.MailKind;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.application.reviews.publication.PublicationService;
@@ -111,8 +115,26 @@ public class DemoPartnershipWriter {
     } catch (IllegalStateException refused) {
       stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
     }
+    dropRepliesToReferrers(partnership, nested);
     new RecurringDutyProjector(nested, cache, clock).rebuild(partnership);
     casework.partnerships().backfillCaseProjections(partnership);
     return stoppedEarly;
+  }
+
+  /** They were queued in the past, so they would expire and be listed as undelivered. */
+  private void dropRepliesToReferrers(PartnershipId partnership, Store nested) {
+    nested.inTransaction(
+        tx -> {
+          OutboxRepository outbox = tx.repository(OutboxRepository.class);
+          List<String> replies =
+              outbox.since(partnership, Instant.EPOCH).stream()
+                  .filter(row -> row.kind().equals(MailKind.REFERRAL.code()))
+                  .map(OutboxRow::id)
+                  .toList();
+          if (!replies.isEmpty()) {
+            outbox.end(partnership, replies, OutboxRow.State.DROPPED, "", present.instant());
+          }
+          return replies;
+        });
   }
 }

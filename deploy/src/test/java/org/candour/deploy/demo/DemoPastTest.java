@@ -20,6 +20,8 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.messaging.mail.OutboxRow;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
@@ -30,6 +32,7 @@ import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -213,6 +216,52 @@ class DemoPastTest {
     assertThat(lateWork(manager))
         .flatMap(LateItem::tasks)
         .noneMatch(task -> task.standing() == LateItem.Standing.PAST_TARGET);
+  }
+
+  @Test
+  void home_gives_the_local_date_of_a_report_that_awaits_sign_off_and_of_no_other_review() {
+    assertThat(demo.casework.home().today(DUDLEY, false).orElseThrow().reviews().rows())
+        .filteredOn(review -> review.localDueBefore().isPresent())
+        .singleElement()
+        .satisfies(
+            review -> {
+              assertThat(review.reference()).isEqualTo(demo.caseOf(DUDLEY, "Maisie Dunmore"));
+              assertThat(review.localDueBefore()).contains(LondonTime.endOf(TODAY));
+            });
+  }
+
+  @Test
+  void gives_a_real_trust_until_the_panel_meets() {
+    assertThat(
+            AgencyReturn.find(
+                    caseOf(MK, "Kayla Brennan").assessment(),
+                    "review-1",
+                    "agency-information",
+                    "cnwl")
+                .flatMap(AgencyReturn::dueDate))
+        .contains(TODAY.plusDays(2));
+  }
+
+  @Test
+  void leaves_no_case_work_without_someone_to_do_it() {
+    assertThat(demo.casework.home().today(MK, false).orElseThrow().unheld())
+        .allMatch(found -> found.onlyLearning());
+  }
+
+  @Test
+  void queues_no_email_to_a_past_referrer_but_keeps_the_others() {
+    List<OutboxRow> rows =
+        demo.read(
+            DUDLEY,
+            request ->
+                request
+                    .repository(OutboxRepository.class)
+                    .since(request.partnership(), Instant.EPOCH));
+
+    assertThat(rows)
+        .filteredOn(row -> row.state() == OutboxRow.State.WAITING)
+        .isNotEmpty()
+        .noneMatch(row -> row.kind().equals("referral"));
   }
 
   @Test

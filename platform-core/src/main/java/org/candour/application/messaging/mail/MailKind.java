@@ -63,7 +63,7 @@ public enum MailKind {
   }
 
   /** Returns the stored code. */
-  String code() {
+  public String code() {
     return name().toLowerCase(Locale.ROOT);
   }
 
