@@ -688,7 +688,7 @@ class ScrutinyAuditTest {
     assertThat(next.previous())
         .extracting(ScrutinyAuditView.Recommendation::answer)
         .containsExactly(Optional.of("Action agreed"), Optional.of("Action agreed"));
-    assertThat(next.previous().get(0).actions().get(0)).startsWith("Add a prompt");
+    assertThat(next.previous().get(0).actions().get(0)).startsWith("Add an anonymised example");
     assertThat(
             audits
                 .report(user("kent", "steven-barnes"), next.previous().get(0).audit())
