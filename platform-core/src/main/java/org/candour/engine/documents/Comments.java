@@ -1,5 +1,6 @@
 package org.candour.engine.documents;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 
@@ -38,10 +40,28 @@ public record Comments(String review, String document, List<KnownEntry> entries)
     public boolean awaitsAnswer() {
       return !event.nothing() && reply.isEmpty();
     }
+
+    /** Whether the author answered it, and did not accept it. */
+    public boolean wasRejected() {
+      return reply.filter(answer -> !answer.accepted()).isPresent();
+    }
   }
 
   /** The author's answer to a comment. */
-  public record Reply(JournalEntry entry, boolean accepted, String text) {}
+  public record Reply(JournalEntry entry, boolean accepted, String text) {
+    /** Returns it for a reader who may know only whether the comment was accepted. */
+    public Reply withoutText() {
+      return new Reply(
+          new JournalEntry(
+              entry.subject(),
+              entry.sequence(),
+              entry.metadata(),
+              entry.event().withAnswers(Map.of()),
+              new Verdict(entry.effective(), List.of(), Map.of())),
+          accepted,
+          "");
+    }
+  }
 
   /** Returns the circulations, oldest first. */
   public List<Round> rounds() {
@@ -85,6 +105,20 @@ public record Comments(String review, String document, List<KnownEntry> entries)
 
   public long unanswered() {
     return all().stream().filter(Comment::awaitsAnswer).count();
+  }
+
+  /** Returns text such as "1 not answered, 2 not accepted"; empty if there are none of either. */
+  public static Optional<String> unresolved(List<Comment> comments) {
+    long unanswered = comments.stream().filter(Comment::awaitsAnswer).count();
+    long rejected = comments.stream().filter(Comment::wasRejected).count();
+    List<String> counts = new ArrayList<>();
+    if (unanswered > 0) {
+      counts.add(unanswered + " not answered");
+    }
+    if (rejected > 0) {
+      counts.add(rejected + " not accepted");
+    }
+    return counts.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", counts));
   }
 
   /** Whether a person has commented on a version, or said that they have no comments. */

@@ -3,6 +3,7 @@ package org.candour.application.reviews.documents;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.files.FileView;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.documents.Comments;
@@ -13,6 +14,8 @@ import org.candour.engine.documents.DocumentVersion;
  *
  * @param versions oldest first
  * @param rounds the circulations for comment, oldest first
+ * @param replaced the versions with comments that a later one has replaced, even if the user can no
+ *     longer read them
  * @param mayManage whether the user may attach a version, circulate it and answer comments
  * @param toCommentOn the versions on which the user may comment, oldest first
  */
@@ -22,6 +25,7 @@ public record DocumentView(
     List<Version> versions,
     List<Round> rounds,
     List<Comments.Comment> comments,
+    Set<Integer> replaced,
     FactCheckView factCheck,
     boolean mayManage,
     List<Integer> toCommentOn) {
@@ -74,11 +78,7 @@ public record DocumentView(
 
   /** Whether a comment is on a version that a later one has replaced. */
   public boolean isOnReplacedVersion(Comments.Comment comment) {
-    return versions.stream()
-        .noneMatch(
-            version ->
-                version.version().number() == comment.event().version()
-                    && version.status() != Status.REPLACED);
+    return replaced.contains(comment.event().version());
   }
 
   public long unanswered() {

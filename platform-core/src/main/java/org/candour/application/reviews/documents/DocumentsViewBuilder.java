@@ -133,10 +133,42 @@ final class DocumentsViewBuilder {
                         bodies(round),
                         manages ? awaited(round, comments, roles) : List.of()))
             .toList(),
-        comments.all(),
+        withStatuses(comments, Comments.on(whole, document.id())),
+        comments.all().stream()
+            .map(comment -> comment.event().version())
+            .filter(number -> isReplaced(whole, document, number))
+            .collect(Collectors.toSet()),
         factCheck,
         mayManage,
         writable ? toCommentOn(comments, roles, factCheck) : List.of());
+  }
+
+  /** A comment stays answered for a reader who cannot read the answer. */
+  private static List<Comments.Comment> withStatuses(Comments seen, Comments whole) {
+    Map<Long, Comments.Reply> replies = new HashMap<>();
+    for (Comments.Comment comment : whole.all()) {
+      comment.reply().ifPresent(reply -> replies.put(comment.entry().sequence(), reply));
+    }
+    return seen.all().stream()
+        .map(
+            comment ->
+                comment.reply().isPresent()
+                    ? comment
+                    : new Comments.Comment(
+                        comment.entry(),
+                        comment.event(),
+                        Optional.ofNullable(replies.get(comment.entry().sequence()))
+                            .map(Comments.Reply::withoutText)))
+        .toList();
+  }
+
+  /** A version that was withdrawn or erased is replaced only once there is a later one. */
+  private static boolean isReplaced(ReviewDocuments whole, ReviewDocument document, int number) {
+    List<DocumentVersion> versions = whole.versions(document.id(), Optional.empty());
+    return versions.stream().anyMatch(version -> version.number() > number)
+        && versions.stream()
+            .filter(version -> version.number() == number)
+            .allMatch(version -> status(version, whole) == DocumentView.Status.REPLACED);
   }
 
   private List<Integer> toCommentOn(
