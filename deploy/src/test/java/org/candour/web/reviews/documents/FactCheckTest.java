@@ -19,20 +19,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Sentence;
@@ -42,6 +48,7 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.steps.DecisionPages;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
@@ -65,6 +72,8 @@ class FactCheckTest {
   private final PublishingCase review = new PublishingCase(installation, "", FactCheckTest::policy);
   private final TenantUser mo = review.user("mo");
   private final String reference = review.reference;
+  private final QuestionService questions =
+      new QuestionService(review.store, review.cache, review.clock, PublishingCase.STORAGE);
 
   private static String policy(String policy) {
     return policy
@@ -203,6 +212,43 @@ class FactCheckTest {
         .isPresent();
   }
 
+  private void answer(String comment, boolean accepted, String reply) {
+    long sequence =
+        report("rae").comments().stream()
+            .filter(found -> found.text().equals(comment))
+            .findFirst()
+            .orElseThrow()
+            .entry()
+            .sequence();
+    done(
+        execute(
+            "rae", new CommentCommand.AnswerComment(REVIEW, REPORT, sequence, accepted, reply)));
+  }
+
+  private PackTarget makePack() {
+    PackTarget target = new PackTarget.OfReview(reference, REVIEW);
+    done(review.packs.make(mo, target));
+    review.packPdfs.run("node", true);
+    review.advance(Duration.ofMinutes(1));
+    return target;
+  }
+
+  /** Returns the title and words of each part of the first pack. */
+  private String pack(String person, PackTarget target) {
+    return review.packs.view(review.user(person), target, 1).stream()
+        .flatMap(pack -> pack.parts().stream())
+        .flatMap(
+            part ->
+                Stream.concat(
+                    Stream.of(part.title()),
+                    part.passages().stream().flatMap(PlainPassages::texts)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String signOffPage() {
+    return DecisionPages.render(review.view(review.user("dee"), reference), REVIEW, "sign");
+  }
+
   /** Returns the recipient and link of each email about the fact check. */
   private List<String> emails() {
     review.advance(Duration.ofHours(1));
@@ -280,10 +326,65 @@ class FactCheckTest {
     review.signOff("whole");
     assertThat(downloads("pat", 2)).isFalse();
     assertThat(tasks("sue")).doesNotContain(Task.Kind.CHECK_FACTS);
-    assertThat(page("pat")).contains("no longer open").doesNotContain("Corrected the day.");
+    assertThat(page("pat"))
+        .contains("no longer open", "We came on Tuesday.", ">Accepted<")
+        .doesNotContain("Corrected the day.", "Not answered", "replaced version");
+    assertThat(report("pat").comments().toString()).doesNotContain("Corrected the day.");
+    assertThat(report("sue").comments()).isEmpty();
+
     assertRefused(comment("sue", 2, "Too late."), "no longer open");
     assertThat(page("sue", FormData.empty().with("text", "Too late.")))
         .contains("has not been sent", "Too late.");
+  }
+
+  @Test
+  void puts_objections_and_what_is_still_open_before_those_who_sign_off() {
+    review.attachReport("A draft.");
+    done(send("mo", 1, "police", "school"));
+    done(comment("pat", 1, "We came on Tuesday."));
+    done(comment("pat", 1, "We were never told."));
+    answer("We came on Tuesday.", true, "Corrected the day.");
+    answer("We were never told.", false, "The log shows the call.");
+    var question = new QuestionCommand.AskQuestion(Set.of("police"), "Who rang?", DUE);
+    done(questions.execute(mo, reference, question, NOW));
+    done(review.record("rae", doStep("write"), NOW));
+    String check = "is still open. Hill School has not replied (due 12 June 2026).";
+    String asked = "A question to Police is still open (due 12 June 2026).";
+
+    assertThat(signOffPage()).contains("versions and comments (1 not accepted)", check, asked);
+    PackTarget target = makePack();
+    String pack = pack("mo", target);
+    assertThat(pack)
+        .contains(check, asked, "2 agencies", "2 comments (1 not accepted).")
+        .containsSubsequence("final.txt", "We were never told.", "The log shows the call.")
+        .doesNotContain("Tuesday");
+    assertThat(pack("sue", target)).doesNotContain("never told", "The log", "Police");
+
+    done(comment("sue", 1, "We rang twice."));
+    long id = questions.view(mo, reference).orElseThrow().all().get(0).id();
+    var withdraw = new QuestionCommand.WithdrawQuestion(id);
+    done(questions.execute(mo, reference, withdraw, NOW));
+    assertThat(signOffPage())
+        .contains("(1 not answered, 1 not accepted)")
+        .doesNotContain("still open");
+    answer("We rang twice.", false, "There is no record.");
+    assertThat(pack("mo", target)).isEqualTo(pack);
+  }
+
+  @Test
+  void keeps_from_a_pack_the_restricted_words_that_an_objection_quotes() {
+    done(
+        review.record(
+            "pat", doStepFor("police", "returns", Map.of("known", new Value.Text(SECRET))), NOW));
+    review.attachReport("A draft.");
+    done(send("mo", 1, "police"));
+    done(comment("pat", 1, "You left this out. " + SECRET));
+    answer("You left this out. " + SECRET, false, "It is outside the terms.");
+    PackTarget target = makePack();
+    assertThat(pack("rae", target)).contains("You left this out. " + SECRET);
+
+    review.restrict(mo, reference, "returns", "police", "known");
+    assertThat(pack("rae", target)).contains("It is outside the terms.").doesNotContain("towpath");
   }
 
   @Test
@@ -317,6 +418,8 @@ class FactCheckTest {
         new CommissionCommand.RemoveReviewer(
             REVIEW, commission.current().get(0).appointed().appointment(), "Unwell."));
     done(comment("pat", 1, "We came on Tuesday."));
+    assertThat(page("pat")).contains("On a replaced version", "Not answered");
+
     assertThat(tasks("mo")).contains(Task.Kind.ANSWER_COMMENTS, Task.Kind.SEND_FACT_CHECK);
 
     review.onCase(mo, reference, withdrawEntry(first));

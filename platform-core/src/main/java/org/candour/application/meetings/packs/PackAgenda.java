@@ -119,7 +119,8 @@ record PackAgenda(PackParts papers, List<Place> places) {
                     index);
             case FILE ->
                 new Entry("Attachment: " + part.title(), difference(places.get(index)), index);
-            case RECORD, GENOGRAM, CHRONOLOGY -> new Entry(papers.pageTitle(part), "", index);
+            case RECORD, GENOGRAM, CHRONOLOGY, COMMENT ->
+                new Entry(papers.pageTitle(part), "", index);
             case AGENDA, SUMMARY, REFERRAL, PAPER -> new Entry(part.title(), "", index);
           });
     }

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.papers.PaperSubjects;
+import org.candour.application.cases.returns.AnswerPassages;
+import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.pathway.Paper;
 import org.candour.engine.PaperEngine;
@@ -94,6 +97,11 @@ record PackReviewSnapshot(
         .sorted()
         .map(String::valueOf)
         .collect(Collectors.joining(","));
+  }
+
+  /** Creates a row for typed text, without any address that is withheld. */
+  Row row(String label, String text) {
+    return new Row(label, false, "", FittedTables.in(AnswerPassages.of(unsafe.withholdFrom(text))));
   }
 
   /** Creates a text part. Withheld words change its variant, which outdates any stored PDF. */

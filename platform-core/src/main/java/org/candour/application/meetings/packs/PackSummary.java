@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.papers.AgencyEnquiries;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.AgencyReply;
 import org.candour.application.cases.papers.OpeningSentences;
@@ -107,6 +108,7 @@ record PackSummary(
           new Row(
               "Returns", true, replies.size() > 1 ? kind.step().name() : "", returns(kind, pages)));
     }
+    rows.addAll(enquiries());
     if (!rows.isEmpty()) {
       passages.add(new Passage.Labelled(rows));
     }
@@ -139,6 +141,20 @@ record PackSummary(
             : Optional.empty();
     return page.map(number -> List.<Passage>of(new Passage.Words("See page " + number + ".")))
         .orElseGet(() -> FittedTables.in(AnswerPassages.of(text)));
+  }
+
+  private List<Row> enquiries() {
+    AgencyEnquiries enquiries =
+        new AgencyEnquiries(view, review, Journal.of(view.history()).asOf(made));
+    List<Row> rows = new ArrayList<>();
+    enquiries
+        .factChecks()
+        .forEach(text -> rows.add(Row.named("Fact check", new Passage.Words(text))));
+    List<Passage> open = enquiries.stillOpen().stream().<Passage>map(Passage.Urgent::new).toList();
+    if (!open.isEmpty()) {
+      rows.add(new Row("Waiting for agencies", true, "", open));
+    }
+    return rows;
   }
 
   private List<Row> warnings() {

@@ -43,7 +43,9 @@ record PackedPart(
     GENOGRAM,
     CHRONOLOGY,
     PAPER,
-    FILE
+    FILE,
+    /** A comment that was not accepted, which follows its document. */
+    COMMENT
   }
 
   /** What a new pack does with a part. */

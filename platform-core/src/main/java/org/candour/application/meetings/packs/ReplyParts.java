@@ -3,8 +3,6 @@ package org.candour.application.meetings.packs;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.cases.returns.AnswerPassages;
-import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.time.LondonTime;
@@ -38,10 +36,10 @@ record ReplyParts(PackReviewSnapshot snapshot) {
     boolean withdrawn = snapshot.takenBack().contains(sequence);
     List<Row> rows =
         withdrawn
-            ? List.of(row("", "This was withdrawn after the pack was created."))
+            ? List.of(snapshot.row("", "This was withdrawn after the pack was created."))
             : List.of(
-                row("Question", question.text().orElseThrow()),
-                row(
+                snapshot.row("Question", question.text().orElseThrow()),
+                snapshot.row(
                     "Reply",
                     question.wholeReply().orElse("This reply is withheld from this copy.")));
     String agency = snapshot.agency(question.agency());
@@ -59,10 +57,5 @@ record ReplyParts(PackReviewSnapshot snapshot) {
             withdrawn ? PackedPart.WITHDRAWN : variant,
             passages)
         .as(PackedPart.Kind.RETURN);
-  }
-
-  private Row row(String label, String text) {
-    return new Row(
-        label, false, "", FittedTables.in(AnswerPassages.of(snapshot.unsafe().withholdFrom(text))));
   }
 }

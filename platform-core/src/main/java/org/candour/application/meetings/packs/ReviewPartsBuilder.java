@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
@@ -94,18 +95,35 @@ record ReviewPartsBuilder(
             .thenComparing(
                 part -> part.kind() == PackedPart.Kind.RETURN ? agencyOf(part) : "",
                 NameComparator.UK));
+    ReviewDocument.of(snapshot.review().type()).forEach(document -> addComments(parts, document));
     return parts;
   }
 
+  /** Puts the comments that were not accepted after their document, or last if it is missing. */
+  private void addComments(List<PackedPart> parts, ReviewDocument document) {
+    List<PackedPart> comments = new RejectedCommentParts(snapshot).of(document);
+    if (!comments.isEmpty()) {
+      int position =
+          IntStream.range(0, parts.size())
+              .filter(index -> isFileOf(parts.get(index), document))
+              .map(index -> index + 1)
+              .max()
+              .orElse(parts.size());
+      parts.addAll(position, comments);
+    }
+  }
+
   private boolean isDiscussed(PackedPart part) {
+    return discussed.stream().anyMatch(document -> isFileOf(part, document));
+  }
+
+  private boolean isFileOf(PackedPart part, ReviewDocument document) {
     return part.file()
                 .flatMap(file -> Journal.of(snapshot.view().history()).find(file.sequence()))
                 .map(KnownEntry::event)
                 .orElse(null)
             instanceof FileEvent.FileAttached attached
-        && discussed.stream()
-            .map(ReviewDocument::id)
-            .anyMatch(id -> attached.document().filter(of -> of.id().equals(id)).isPresent());
+        && attached.document().filter(of -> of.id().equals(document.id())).isPresent();
   }
 
   /** A meeting about a document does not need the records of who was told what before it. */

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
+import org.candour.application.cases.papers.AgencyEnquiries;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ProgressCommand;
@@ -58,6 +59,9 @@ import org.candour.web.reviews.reports.ReportSummary;
  */
 final class StepForm {
   private static final String NO_OPTION = "Choose one of the answers";
+
+  private static final Set<Act> DECIDING_ACTS =
+      Set.of(Act.DECIDE, Act.ENDORSE, Act.SETTLE_DISAGREEMENT);
 
   private static final Set<Act> ACTS_NEEDING_REASON =
       Set.of(Act.EXTEND, Act.RAISE_DISAGREEMENT, Act.ESCALATE_DISAGREEMENT);
@@ -211,6 +215,7 @@ final class StepForm {
         ReasonView.of(offer.refused()),
         notes,
         OutstandingReturnsWarning.of(view, target.review(), offer.act()),
+        decides() ? AgencyEnquiries.of(view, reviewStatus).stillOpen() : List.of(),
         referrals(),
         earlierDecisions(),
         plan().isPresent()
@@ -288,6 +293,14 @@ final class StepForm {
         answeredByReport(),
         hidesSubjects,
         isJoint() ? joint().options() : List.of());
+  }
+
+  /** A duty counts as a decision if it signs a document off. */
+  private boolean decides() {
+    return DECIDING_ACTS.contains(offer.act())
+        || (offer.act() == Act.DO
+            && ReviewDocument.of(reviewStatus.type()).stream()
+                .anyMatch(document -> document.signOffs().contains(stepStatus.step())));
   }
 
   private String onlyBy() {

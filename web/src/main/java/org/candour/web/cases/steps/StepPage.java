@@ -70,6 +70,7 @@ public record StepPage(
    * @param notes the policy's guidance, the quotes or costs behind the step, how a body agrees, and
    *     which members have agreed to what
    * @param notAnswered for a decision, the agencies with outstanding returns
+   * @param stillOpen for a decision, the fact checks and questions that are waiting for agencies
    * @param earlier the decisions that this step responds to
    * @param reports the report that this step sends, if any
    * @param scrutinyReportHref the scrutineer's submitted report; empty if the user has none to read
@@ -80,6 +81,7 @@ public record StepPage(
       List<ReasonView> refused,
       List<String> notes,
       List<String> notAnswered,
+      List<String> stillOpen,
       List<ReferralSummary> referrals,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
+import org.candour.application.cases.papers.AgencyEnquiries;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
@@ -164,6 +165,7 @@ public record DecisionForm(
         settles(),
         review.type().step(step.id()).orElseThrow().labels().guidance(),
         OutstandingReturnsWarning.of(view, item.review()),
+        AgencyEnquiries.of(view, review).stillOpen(),
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),
         StepDocuments.atMeeting(view, review, step.id()),

@@ -33,6 +33,7 @@ public record DecisionPage(
    *
    * @param settles the disagreement that the decision settles; empty for an ordinary decision
    * @param notAnswered warnings about outstanding returns
+   * @param stillOpen the fact checks and questions that are waiting for agencies
    * @param earlier the decisions that this one responds to
    * @param tests the review criteria, with what the case details say of each
    */
@@ -40,6 +41,7 @@ public record DecisionPage(
       String settles,
       List<String> guidance,
       List<String> notAnswered,
+      List<String> stillOpen,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
       StepDocuments documents,

@@ -104,18 +104,16 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
                             + Urls.encode(view.reference()))));
     for (ReviewDocument document : ReviewDocument.of(review.type())) {
       if (document.signOffs().stream().anyMatch(signOff -> signOff.id().equals(step))) {
-        long open = Comments.on(documents, document.id()).unanswered();
+        String unresolved =
+            Comments.unresolved(Comments.on(documents, document.id()).all())
+                .map(counts -> " (" + counts + ")")
+                .orElse("");
         documents
             .latest(document.id(), Optional.empty())
             .ifPresent(
                 latest ->
                     links.add(
-                        pageLink(
-                            view,
-                            review,
-                            document,
-                            ": versions and comments"
-                                + (open == 0 ? "" : " (" + open + " not answered)"))));
+                        pageLink(view, review, document, ": versions and comments" + unresolved)));
       } else if (document.rules().linkedFrom().contains(step)) {
         // A person who does not read the review cannot see its sign-off, and is shown only the
         // issued version.

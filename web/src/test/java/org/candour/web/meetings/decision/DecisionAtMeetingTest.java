@@ -5,6 +5,8 @@ import static org.candour.web.TestPageRenderer.inOrder;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import org.candour.domain.journal.QuestionEvent;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,26 @@ class DecisionAtMeetingTest {
     fields.putSingle("dissent", voters.get(0).id());
     assertThat(votesError())
         .contains(voters.get(0).label() + " disagreed", "Record a disagreement");
+  }
+
+    @Test
+  void warns_of_an_open_question_to_an_agency_and_still_allows_the_decision() {
+    assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
+        .doesNotContain("Waiting for agencies");
+
+    String returns =
+        kent.type.steps().stream().filter(kent.type::asksForReturn).findFirst().orElseThrow().id();
+    kent.with(
+        new QuestionEvent.QuestionAsked(
+            "review-1",
+            returns,
+            kent.framework.knownAgencies().iterator().next(),
+            LocalDate.of(2026, 3, 20),
+            QuestionEvent.Cause.PERSON,
+            Map.of(QuestionEvent.QuestionAsked.TEXT, new Value.Text("Who rang?"))));
+    assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
+        .contains("Waiting for agencies", "is still open (due 20 March 2026).");
+    assertThat(page().readiness().refused()).isEmpty();
   }
 
   @Test
