@@ -1,22 +1,28 @@
 package org.candour.deploy.simulation;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.summary.ExceptionItem.Detail;
 import org.candour.engine.validation.KnownEntry;
 
@@ -31,11 +37,19 @@ final class TalliedExceptions {
   private final Map<Return, Instant> owed = new HashMap<>();
   private final Set<Return> late = new HashSet<>();
   private final List<CaseState> states = new ArrayList<>();
+  private Optional<LocalDate> earliestNationalDate = Optional.empty();
   private boolean sawNationalLimitPass;
 
   /** Call it after each act. */
   void watch(CaseState state) {
     states.add(state);
+    earliestNationalDate =
+        Stream.concat(
+                earliestNationalDate.stream(),
+                state.assessment().reviews().stream()
+                    .flatMap(review -> NationalDeadline.of(review, state.assessment()).stream())
+                    .map(NationalDeadline::due))
+            .min(Comparator.naturalOrder());
     owed.forEach(
         (asked, due) -> {
           if (!state.now().isBefore(due)) {
@@ -58,6 +72,8 @@ final class TalliedExceptions {
                 }
               });
     }
+    sawNationalLimitPass |=
+        earliestNationalDate.filter(LondonTime.dayOf(state.now())::isAfter).isPresent();
     sawNationalLimitPass |=
         state
             .assessment()

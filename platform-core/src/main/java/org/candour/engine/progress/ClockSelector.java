@@ -58,6 +58,11 @@ record ClockSelector(ReviewStatus review, Instant now) {
     return Optional.empty();
   }
 
+  /** Returns the clock of these steps, whether or not it has stopped; empty until it starts. */
+  Optional<StatutoryClock> started(String caption, List<Step> steps) {
+    return deadline(review.statusesOf(steps)).map(deadline -> clock(caption, deadline, steps));
+  }
+
   /** Returns the steps of each clock, by its caption. */
   static Map<String, List<Step>> clocks(ReviewType type) {
     Map<String, List<Step>> clocks = new LinkedHashMap<>();

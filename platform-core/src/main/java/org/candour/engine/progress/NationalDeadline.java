@@ -3,7 +3,10 @@ package org.candour.engine.progress;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
@@ -12,8 +15,10 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.Lateness;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -24,8 +29,8 @@ import org.candour.engine.assessment.StepStatus;
  *
  * <p>A policy can count its working days from the referral. The Panel may count its own from when
  * it was notified or, if it was not notified in time, from when the incident became known. A late
- * referral would hide the days between. This is a warning only: the policy's own deadline still
- * applies.
+ * referral would hide the days between. The policy's own deadline still applies, but missing this
+ * one is an exception.
  *
  * @param due the national date
  * @param localDue the policy's date
@@ -73,6 +78,51 @@ public record NationalDeadline(
                     .filter(origin -> origin.day().isBefore(clock.start()))
                     .map(origin -> count(clock, origin)))
         .filter(national -> national.due().isBefore(national.localDue()));
+  }
+
+  /**
+   * A review measured against its national date.
+   *
+   * @param local the policy's deadline for the same work
+   * @param steps the ids of the steps that make up that work
+   * @param done when the last of them was completed; empty until then
+   */
+  public record Progress(
+      LocalDate due, StepDeadline local, Set<String> steps, Optional<LocalDate> done) {
+    /** Such as "9 working days"; empty unless it was done late. */
+    public Optional<String> lateBy() {
+      DeadlineCalculation counting = local.calculation().orElseThrow();
+      Lateness lateness =
+          new Lateness(
+              Optional.of(counting.limit()),
+              LondonTime.startOf(due.plusDays(1)),
+              counting.calendar().withOfficeOpen());
+      return done.map(OnDate::new).flatMap(lateness::at);
+    }
+  }
+
+  /** Measures a review that has or had a national date, whether or not its report is still owed. */
+  public static Optional<Progress> progress(ReviewStatus review, Assessment assessment) {
+    ClockSelector selector = new ClockSelector(review, assessment.about());
+    for (Map.Entry<String, List<Step>> each :
+        PathwayOutline.of(review.type()).clocks().entrySet()) {
+      Optional<StatutoryClock> clock = selector.started(each.getKey(), each.getValue());
+      Optional<NationalDeadline> national = of(review, assessment, clock);
+      if (national.isPresent()) {
+        List<StepStatus> steps = review.statusesOf(each.getValue());
+        return Optional.of(
+            new Progress(
+                national.get().due(),
+                clock.orElseThrow().deadline(),
+                each.getValue().stream().map(Step::id).collect(Collectors.toSet()),
+                steps.stream()
+                    .flatMap(step -> step.met().stream())
+                    .map(EventTime::day)
+                    .max(Comparator.naturalOrder())
+                    .filter(last -> steps.stream().allMatch(StepStatus::isDone))));
+      }
+    }
+    return Optional.empty();
   }
 
   private static NationalDeadline count(StatutoryClock clock, Origin origin) {

@@ -25,6 +25,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.summary.ExceptionItem.Detail;
 import org.candour.engine.summary.ExceptionItem.Kind;
 import org.candour.engine.summary.ExceptionItem.Settlement;
@@ -37,6 +38,8 @@ import org.candour.engine.summary.ExceptionItem.Timing;
 final class LimitExceptions {
 
   private static final String FIRST_LIMIT = "First time limit";
+  private static final String LATE_REFERRAL =
+      "The national Panel’s date for the report, after a late referral";
 
   /** Of the steps that share a limit, the one that answers for it is the last to be done. */
   private static final Comparator<Counted> WORST_FIRST =
@@ -142,7 +145,28 @@ final class LimitExceptions {
       limit.missed().ifPresent(day -> items.add(limit.as(missed, day, limit.settlement())));
       extension(limit).ifPresent(items::add);
     }
+    NationalDeadline.progress(work.review(), work.assessment())
+        .flatMap(this::afterLateReferral)
+        .ifPresent(items::add);
     return items;
+  }
+
+  /** A late referral can cost the national date, although the policy's own is met. */
+  private Optional<ExceptionItem> afterLateReferral(NationalDeadline.Progress report) {
+    Optional<Settlement> settlement =
+        report.done().map(day -> doneOn(day, report.steps())).or(this::ending);
+    if (settlement.filter(settled -> !settled.day().isAfter(report.due())).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ExceptionItem(
+            Detail.NATIONAL_LIMIT_MISSED,
+            report.local().step(),
+            LATE_REFERRAL,
+            ReviewWork.ownerOf(report.local()),
+            Collections.max(List.of(report.due().plusDays(1), summary.received())),
+            Optional.of(new Timing(report.due(), report.due(), report.done(), report.lateBy())),
+            settlement));
   }
 
   List<ReviewExceptions.Limit> counted() {

@@ -20,6 +20,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ReviewType;
@@ -565,5 +566,45 @@ class ExceptionsTest {
         .filteredOn(item -> item.kind() == Kind.DEPARTURE)
         .map(item -> ExceptionLine.of(item, FRAMEWORK).title())
         .containsExactly("Decided without the police");
+  }
+
+  /** The council's notice was late, so the Panel's date is 18 March and the policy's the 20th. */
+  private static CaseDriver referredLateAndReportedOn(String day) {
+    CaseDriver mk = MiltonKeynesChildFixture.decided();
+    mk.by("mk-together-team")
+        .does(new ReviewEvent.FactsRecorded(Map.of("council-aware", CaseDriver.day("2026-02-25"))));
+    mk.on("2026-03-18")
+        .by("social-worker")
+        .does(
+            new ProgressEvent.StepDone(
+                ReviewType.OF_CASE,
+                "serious-incident-notification",
+                Optional.empty(),
+                Optional.empty(),
+                Map.of()));
+    mk.by("safeguarding-scrutineer").does(mk.answers("scrutineer", "agrees", Map.of()));
+    mk.on(day)
+        .by("mk-together-team")
+        .reporting(day)
+        .because("Invented.")
+        .does(mk.done("national-panel-outcome"));
+    return mk.on("2026-06-01");
+  }
+
+  @Test
+  void a_national_date_that_a_late_referral_cost_outlasts_a_report_that_is_on_time() {
+    CaseDriver late = referredLateAndReportedOn("2026-03-20");
+
+    assertThat(summary(late).limit().orElseThrow().onTime()).contains(true);
+    assertThat(items(late))
+        .filteredOn(item -> item.subject().contains("late referral"))
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.timing().orElseThrow().lateBy()).contains("2 working days");
+              assertThat(item.namedFrom()).contains(LocalDate.of(2026, 3, 20));
+            });
+    assertThat(items(referredLateAndReportedOn("2026-03-18")))
+        .noneMatch(item -> item.subject().contains("late referral"));
   }
 }
