@@ -1,7 +1,10 @@
 package org.candour.web.cases;
 
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnRights;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.web.common.Urls;
 
 /** URLs of the pages for requesting and tracking returns. */
@@ -23,6 +26,17 @@ public final class ReturnUrls {
   /** Returns the URL of the page on which an agency writes its return. */
   public static String form(CaseView view, AgencyReturn of) {
     return step(view, of) + Urls.of("return", of.agency());
+  }
+
+  /**
+   * Returns the page on which the reader withdraws or corrects a return, if it is their agency's.
+   */
+  public static Optional<String> own(CaseView view, AgencyReturn of) {
+    boolean hasPage =
+        of.step().state() == StepStatus.State.MET || of.step().state() == StepStatus.State.OPEN;
+    return hasPage && new ReturnRights(view.caller(), of).canPropose()
+        ? Optional.of(form(view, of))
+        : Optional.empty();
   }
 
   /** Returns the URL of the form that puts a question to agencies. */

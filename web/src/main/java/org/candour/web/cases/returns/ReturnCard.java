@@ -59,7 +59,7 @@ public record ReturnCard(
     return of(
         received,
         answer -> answer(answer, address, page, EVENTS_PER_PAGE),
-        links(received, CaseHeader.url(received.view())));
+        links(received, address));
   }
 
   /** Builds the card of an earlier return, which has no page of its own and so is shown whole. */
@@ -109,8 +109,9 @@ public record ReturnCard(
         Pager.of(new ListRows.Page<>(rows, page, perPage, size), address + "?page="));
   }
 
-  private static List<Link> links(ReceivedReturn received, String base) {
+  private static List<Link> links(ReceivedReturn received, String shownAt) {
     CaseView view = received.view();
+    String base = CaseHeader.url(view);
     String address = ReturnUrls.of(view, received.of());
     List<Link> links = new ArrayList<>(List.of(Link.to("Download", address + "/download")));
     if (received.answers().stream()
@@ -123,6 +124,9 @@ public record ReturnCard(
     if (new ReturnRights(view.caller(), received.of()).canRestrict()) {
       links.add(Link.to("Restrict answers or files", address + "/restrict"));
     }
+    ReturnUrls.own(view, received.of())
+        .filter(own -> !own.equals(shownAt) && !view.caller().closed())
+        .ifPresent(own -> links.add(Link.to("Withdraw or correct", own)));
     return links;
   }
 }

@@ -304,7 +304,7 @@ public record ReturnsPageBuilder(
     String address = ReturnUrls.of(view, of);
     if (!canChange(of)) {
       return new ReturnRow.Actions(
-          of.status().isAnswered() ? address : "",
+          of.status().isAnswered() ? ReturnUrls.own(view, of).orElse(address) : "",
           "",
           "",
           "",

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -162,5 +163,41 @@ class ReplacedReturnsTest {
         Optional.of(agency),
         Optional.of("given"),
         Map.of("what-is-known", new Value.Text("Seen twice.")));
+  }
+
+  @Test
+  void a_full_reader_is_led_to_the_page_where_only_their_own_agencys_return_is_withdrawn() {
+    fixture.reported(returnFrom("icb"));
+    String ownPage = "/steps/local-returns/return/icb";
+
+    ReturnsPage own = tabOfMemberFrom("icb");
+    ReturnsPage other = tabOfMemberFrom("kent-police");
+
+    assertThat(rendered("returns/returns.vm", own)).contains(ownPage + "\">Withdraw or correct");
+    assertThat(own.groups().get(0).section().rows())
+        .anyMatch(row -> row.actions().read().endsWith(ownPage));
+    assertThat(rendered("returns/returns.vm", other)).doesNotContain(ownPage);
+    assertThat(other.groups().get(0).section().rows())
+        .noneMatch(row -> row.actions().read().endsWith(ownPage));
+  }
+
+  private ReturnsPage tabOfMemberFrom(String agency) {
+    CaseView view =
+        fixture.view(
+            new Caller(
+                fixture.caller().user(),
+                "B. Reeve",
+                List.of(),
+                Set.of(agency),
+                false,
+                false,
+                fixture.framework));
+    return new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
+        .build(
+            Optional.empty(),
+            List.of(),
+            new CaseQuestions(view, List.of(), false, Map.of()),
+            Optional.empty(),
+            1);
   }
 }
