@@ -103,7 +103,7 @@ public record AgencyRequestValidator(
     boolean isFirst = status.needingOwnDate().containsAll(agenciesAsked.agencies());
     boolean policySetsDate =
         !isFirst && status.due().stream().anyMatch(due -> due.calculation().isPresent());
-    if (policySetsDate && proposal.why().isEmpty() && !meetsLaterDeadline(agenciesAsked, status)) {
+    if (policySetsDate && proposal.why().isEmpty() && !mayBringForward(agenciesAsked, status)) {
       result.addViolation(Reason.input("why", "Enter why this agency needs a different deadline."));
     }
     if (agenciesAsked.dueOn().get().isBefore(proposal.happened().day())) {
@@ -150,16 +150,15 @@ public record AgencyRequestValidator(
   }
 
   /**
-   * An earlier date needs no reason if it leaves time to meet a national date, or to finish an
-   * audit of people.
+   * An earlier date needs no reason after a late referral, even if the national date has passed, or
+   * in an audit of people.
    */
-  private boolean meetsLaterDeadline(AgenciesAsked asked, StepStatus status) {
+  private boolean mayBringForward(AgenciesAsked asked, StepStatus status) {
     LocalDate day = asked.dueOn().orElseThrow();
-    boolean inTime =
+    boolean referredLate =
         assessment
             .review(asked.review())
             .flatMap(review -> NationalDeadline.of(review, assessment))
-            .filter(national -> !day.isAfter(national.due()))
             .isPresent();
     boolean inAudit =
         assessment
@@ -167,7 +166,7 @@ public record AgencyRequestValidator(
             .flatMap(review -> review.type().audit())
             .filter(AuditRules::hasSubjects)
             .isPresent();
-    return (inTime || inAudit)
+    return (referredLate || inAudit)
         && status.due().stream()
             .filter(due -> due.agency().map(asked.agencies()::contains).orElse(true))
             .flatMap(due -> due.calculation().stream())

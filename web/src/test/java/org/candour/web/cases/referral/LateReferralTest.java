@@ -1,6 +1,7 @@
 package org.candour.web.cases.referral;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.web.PageEvents.day;
 import static org.candour.web.PageEvents.stepDone;
 
@@ -13,6 +14,9 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.engine.progress.NationalDeadline;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.ExceptionItem;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.CasePageFixture;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -126,5 +130,79 @@ class LateReferralTest {
             .view();
     assertThat(view.assessment().reviews().get(0).step("agency-summaries").orElseThrow().due())
         .anyMatch(due -> due.day().equals(Optional.of(earlier)));
+  }
+
+  @Test
+  void needs_no_reason_for_an_earlier_date_that_is_after_the_national_one() {
+    CasePageFixture fixture = notifiedOn("2026-02-02").advance();
+    assertThat(national(fixture.view()).orElseThrow().due()).isBefore("2026-03-05");
+
+    fixture.onReferral(returnsDueOn(fixture, "2026-03-05"));
+
+    assertThat(fixture.view().assessment().reviews().get(0).due())
+        .anyMatch(due -> due.day().equals(Optional.of(LocalDate.of(2026, 3, 5))));
+    CasePageFixture prompt = notifiedOn("2026-03-02").advance();
+    assertThatThrownBy(() -> prompt.onReferral(returnsDueOn(prompt, "2026-03-05")))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> fixture.onReferral(returnsDueOn(fixture, "2026-04-30")))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void is_an_exception_once_the_national_date_is_missed_although_it_is_on_time() {
+    ReviewSummary late = summary(notifiedOn("2026-02-02"));
+
+    assertThat(late.limit().orElseThrow().isOverdue(LocalDate.of(2026, 3, 16))).isFalse();
+    assertThat(late.exceptions().items())
+        .filteredOn(item -> item.subject().contains("late referral"))
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.detail()).isEqualTo(ExceptionItem.Detail.NATIONAL_LIMIT_MISSED);
+              assertThat(item.timing().orElseThrow().due()).isEqualTo("2026-02-23");
+              assertThat(item.arose()).isEqualTo("2026-03-02");
+            });
+    for (String inTime : List.of("2026-02-23", "2026-03-02")) {
+      assertThat(summary(notifiedOn(inTime)).exceptions().items())
+          .noneMatch(item -> item.subject().contains("late referral"));
+    }
+  }
+
+  private static CasePageFixture notifiedOn(String day) {
+    return CasePageFixture.rapidReview()
+        .referredWith(
+            Map.of(
+                "incident-on",
+                day("2026-02-01"),
+                "council-aware",
+                day(day),
+                "panel-notified-on",
+                day(day)));
+  }
+
+  private static AgencyEvent returnsDueOn(CasePageFixture fixture, String day) {
+    return new AgencyEvent.AgenciesAsked(
+        "review-1",
+        "agency-summaries",
+        fixture
+            .view()
+            .assessment()
+            .reviews()
+            .get(0)
+            .step("agency-summaries")
+            .orElseThrow()
+            .awaited(),
+        Optional.of(LocalDate.parse(day)),
+        false,
+        Map.of());
+  }
+
+  private static ReviewSummary summary(CasePageFixture fixture) {
+    return new CaseSummariser(fixture.caseFile(), fixture.view().assessment())
+        .summarise("case")
+        .reviews()
+        .get(0)
+        .asAt(LocalDate.of(2026, 3, 16))
+        .orElseThrow();
   }
 }
