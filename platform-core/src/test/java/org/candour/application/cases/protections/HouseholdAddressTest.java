@@ -221,4 +221,62 @@ class HouseholdAddressTest {
     assertThat(family.tasks()).isZero();
     assertThat(family("Kit Hawthorn", ticked).tasks()).as("the unit's own mark").isZero();
   }
+
+  @Test
+  void leave_out_the_home_if_she_is_hidden_at_an_address_of_her_own(TestStore db) {
+    at = SearchScenario.on(db);
+    ProtectedFamily family = family("Ivy Sloe", "name=Al Sloe;" + HOME, ROS + FLED);
+
+    family.note("We called at 40 Bramble Street.");
+
+    assertThat(family.download())
+        .contains("We called at 40 Bramble Street.")
+        .doesNotContain("Quillon");
+
+    family.change("address=5 Yarrow Lane");
+    assertThat(family.download()).as("he may have joined her").doesNotContain("Yarrow");
+    assertThat(family.download()).contains("Bramble");
+    done(change(family, "relative-2", "address=40 Bramble Street"));
+    done(change(family, "relative-2", "address=9 Quillon Mews"));
+    assertThat(family.download()).as("she has been back").doesNotContain("Bramble");
+  }
+
+  @Test
+  void include_the_home_if_someone_else_from_it_lives_with_her(TestStore db) {
+    at = SearchScenario.on(db);
+
+    ProtectedFamily family =
+        family(
+            "Ivy Sloe",
+            "name=Al Sloe;" + HOME,
+            "name=Bo Sloe;household=yes;address=9 Quillon Mews",
+            ROS + FLED);
+
+    assertThat(family.download()).doesNotContain("Bramble", "Quillon");
+  }
+
+  @Test
+  void leave_out_the_home_in_a_referral_but_hide_where_the_child_moves(TestStore db) {
+    at = SearchScenario.on(db);
+    at.panel().appoint("teacher", "schools", "agency", Optional.empty());
+    var referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")),
+            ReferralCommand.ReferredFamily.of(
+                Families.details("address=40 Bramble Street"),
+                List.of(Families.details(ROS + FLED), Families.details("name=Al Sloe;" + HOME))));
+    String reference =
+        done(at.casework().cases().refer(at.manager(), referral, CommandOptions.now())).reference();
+    var family = new ProtectedFamily(new Siblings(at.panel(), Northshire.FIRST, reference));
+    at.panel().onCase("manager", reference, Commands.nameAgencies("schools"));
+    assertThat(readByAgency(family)).containsExactly("40 Bramble Street", "40 Bramble Street");
+
+    done(change(family, "subject", "address=Willow House"));
+    assertThat(readByAgency(family))
+        .as("the child may be with her")
+        .containsExactly("40 Bramble Street");
+  }
 }
