@@ -3059,6 +3059,7 @@ components:
         - `household`, `do-not-contact`: true or false.
         - `hide-address`: true if anyone would be in danger if the address were known, or else false. From version 2027-01-04,
           `do-not-contact` and `safety-warning` require it. Without it, either one hides the address.
+          An agency that is asked for a return reads true for each person whose address is withheld from it.
       additionalProperties: true
       example: { name: Leanne Hartwell, relationship: mother, born: "1999-06-02", household: true }
     ReferredRelative:

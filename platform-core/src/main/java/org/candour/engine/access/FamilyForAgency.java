@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a person who is not a full reader may know of the family: no address that has a safety
  * warning and, once their agency has answered, no later change but a corrected name or birth date.
+ * They are always told who must not be contacted, and whose address is withheld.
  */
 record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
+  private static final Value YES = new Value.YesNo(true);
   private static final Set<String> SEARCHED_BY =
       Set.of(FamilyFields.NAME, FamilyFields.OTHER_NAMES, FamilyFields.BORN);
 
@@ -39,14 +41,48 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
         given.members().stream()
             .flatMap(
                 then -> now.member(then.id()).map(current -> corrected(then, current)).stream())
+            .toList();
+    List<FamilyMember> marked =
+        familyOf(shown).identifyingDetails().members().stream()
+            .map(member -> withMark(member, now))
             .map(
                 member ->
-                    unsafe.test(member.id())
-                            || isPartlyWithheld(member.details().get(FamilyFields.ADDRESS))
-                        ? member.with(Map.of(FamilyFields.ADDRESS, new Value.NotKnown()))
+                    unsafe.test(member.id()) || repeatsWithheldWords(member)
+                        ? withoutAddress(member)
                         : member)
             .toList();
-    return new Family(shown.get(0), shown.subList(1, shown.size())).identifyingDetails();
+    return familyOf(marked);
+  }
+
+  private static Family familyOf(List<FamilyMember> members) {
+    return new Family(members.get(0), members.subList(1, members.size()));
+  }
+
+  private static FamilyMember withMark(FamilyMember member, Family now) {
+    return now.member(member.id()).filter(FamilyMember::doNotContact).isPresent()
+        ? member.with(Map.of(FamilyFields.DO_NOT_CONTACT, YES))
+        : member;
+  }
+
+  private static FamilyMember withoutAddress(FamilyMember member) {
+    return member.with(
+        Map.of(FamilyFields.ADDRESS, new Value.NotKnown(), FamilyFields.HIDE_ADDRESS, YES));
+  }
+
+  private boolean repeatsWithheldWords(FamilyMember member) {
+    Meanings meanings = caseFile.frameworks().meanings();
+    return isPartlyWithheld(member.details().get(FamilyFields.ADDRESS))
+        || (member.isSubject()
+            && givenFacts().values().entrySet().stream()
+                .anyMatch(
+                    fact ->
+                        meanings.of(fact.getKey()).locatesSubject()
+                            && isPartlyWithheld(fact.getValue())));
+  }
+
+  private Facts givenFacts() {
+    return new CaseJournalIndex(Instant.MAX, caseFile.withJournal(untilAnswered(readable())))
+        .facts();
   }
 
   /** Applies the same limits to the facts in which a framework keeps the subject's address. */
@@ -57,8 +93,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
     if (addresses.isEmpty()) {
       return facts;
     }
-    Facts given =
-        new CaseJournalIndex(Instant.MAX, caseFile.withJournal(untilAnswered(readable()))).facts();
+    Facts given = givenFacts();
     boolean unsafe = unsafeAddresses().test(Family.SUBJECT);
     Map<String, Value> limited = new HashMap<>(facts);
     for (String id : addresses) {

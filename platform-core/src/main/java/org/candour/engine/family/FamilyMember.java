@@ -189,6 +189,11 @@ public record FamilyMember(String id, Map<String, Value> details, boolean nameEr
     return answered(FamilyFields.DO_NOT_CONTACT, true);
   }
 
+  /** Whether their address is hidden, and is not among these details. */
+  public boolean isAddressWithheld() {
+    return address().isEmpty() && answered(FamilyFields.HIDE_ADDRESS, true);
+  }
+
   /** Returns their relationships. One that names no other person is to the subject. */
   public List<Link> links() {
     return Stream.of(

@@ -88,7 +88,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
     return switch (key.type()) {
       case ADDRESS, HOUSE ->
           "Agencies that did not give the address, and anyone who gets a download or a pack.";
-      case DO_NOT_CONTACT -> "No one.";
+      case DO_NOT_CONTACT -> "No one. Agencies see the mark beside the name.";
       case SAFETY_WARNING ->
           "Everyone except the business unit, the family contact and the reviewer.";
       case RESTRICTED_ANSWER, RESTRICTED_FILE ->

@@ -58,7 +58,7 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
             .skip(1)
             .map(other -> ". Also known as " + other)
             .collect(Collectors.joining());
-    String address = each.member().address().map(text -> ". " + text).orElse("");
+
     String born = each.birth().orElse("");
     return subject.names().stream()
         .findFirst()
@@ -68,8 +68,14 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
                 new Person(
                     name,
                     born,
-                    role + death(each.member()) + otherNames + address,
+                    role + death(each.member()) + otherNames + address(each.member()),
                     FamilyMemberView.of(view, each.member())));
+  }
+
+  private static String address(FamilyMember member) {
+    return member.isAddressWithheld()
+        ? ". Address withheld"
+        : member.address().map(address -> ". " + address).orElse("");
   }
 
   private static String death(FamilyMember member) {
@@ -92,7 +98,7 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
         view.family().relationshipOf(member)
             + death(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
-            + member.address().map(address -> ". " + address).orElse(""),
+            + address(member),
         FamilyMemberView.of(view, member));
   }
 

@@ -6,11 +6,16 @@ import org.candour.domain.body.Register;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ProtectionLinks;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
@@ -33,6 +38,8 @@ import org.candour.web.people.organisations.OrganisationFields;
  *     passed
  * @param questions the questions of the step that the request completes
  * @param mailServer whether emails are sent
+ * @param needsReason whether the request was refused for want of a reason
+ * @param addressWarning says whose address agencies will not see; empty if none is hidden
  */
 public record AgencyRequestPage(
     String caseTitle,
@@ -53,7 +60,9 @@ public record AgencyRequestPage(
     boolean takesDueDate,
     boolean needsDueDate,
     List<Question> questions,
-    boolean mailServer) {
+    boolean mailServer,
+    boolean needsReason,
+    String addressWarning) {
 
   static AgencyRequestPage of(
       CaseView view,
@@ -92,7 +101,23 @@ public record AgencyRequestPage(
         target.questions(request.facts()).stream()
             .map(question -> Question.of(question, form, errors))
             .toList(),
-        mailServer);
+        mailServer,
+        !FieldError.messageFor(CommandOptionFields.OVERRIDE_REASON.name(), errors).isEmpty(),
+        addressWarning(view));
+  }
+
+  private static String addressWarning(CaseView view) {
+    var addresses = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    List<String> names =
+        view.family().members().stream()
+            .filter(member -> addresses.hides(member.id(), Long.MAX_VALUE))
+            .map(FamilyMember::displayName)
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "Agencies will not see an address for "
+            + Sentence.and(names)
+            + ". A hidden address is also withheld from your message.";
   }
 
   /** Leaves out the questions that come only with an alternative to the usual, first, answer. */

@@ -20,7 +20,9 @@ import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -28,6 +30,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
+import org.candour.web.cases.family.PeopleConcerned;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -268,5 +272,59 @@ class RequestPagesTest {
                 "returns/ask.vm", AgencyRequestPage.of(view, form, List.of(), true, List.of())))
         .contains("Each return is due 5 working days after the request to that agency.")
         .doesNotContain("Returns are due on");
+  }
+
+  private static String requestForm(CaseView view, FieldError... errors) {
+    var form = new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty());
+    return rendered(
+        "returns/ask.vm", AgencyRequestPage.of(view, form, List.of(), true, List.of(errors)));
+  }
+
+  @Test
+  void offer_a_field_for_a_reason_only_once_one_is_asked_for() {
+    CaseView view = CasePageFixture.rapidReview().advance().view();
+    FieldError refusal =
+        new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty())
+            .toError(Reason.input("why", "Enter why."));
+
+    assertThat(requestForm(view, refusal)).contains("name=\"why\"");
+    assertThat(requestForm(view)).doesNotContain("name=\"why\"");
+  }
+
+  private static CasePageFixture withMother(boolean inDanger) {
+    return CasePageFixture.rapidReview()
+        .advance()
+        .with(
+            new FamilyEvent.RelativeAdded(
+                "relative-1",
+                Map.of(
+                    "name", new Value.Text("Ann Reed"),
+                    "address", new Value.Text("4 Mill Lane"),
+                    "do-not-contact", new Value.YesNo(inDanger),
+                    "hide-address", new Value.YesNo(inDanger))));
+  }
+
+  @Test
+  void warn_the_unit_whose_address_agencies_will_not_see() {
+    assertThat(requestForm(withMother(true).view()))
+        .contains("Agencies will not see an address for Ann Reed.");
+    assertThat(requestForm(withMother(false).view())).doesNotContain("will not see an address");
+  }
+
+  private static PeopleConcerned.Person motherForAgency(CasePageFixture fixture) {
+    PersonId contact = fixture.contactFor(target(fixture.view()).outstanding().iterator().next());
+    fixture.declare(contact);
+    return PeopleConcerned.of(fixture.seenBy(contact)).adults().get(0);
+  }
+
+  @Test
+  void show_an_agency_a_mark_and_that_an_address_is_withheld() {
+    PeopleConcerned.Person marked = motherForAgency(withMother(true));
+    PeopleConcerned.Person unmarked = motherForAgency(withMother(false));
+
+    assertThat(List.of(marked.member().doNotContact(), unmarked.member().doNotContact()))
+        .containsExactly(true, false);
+    assertThat(marked.description()).contains("Address withheld").doesNotContain("Mill");
+    assertThat(unmarked.description()).contains("4 Mill Lane").doesNotContain("withheld");
   }
 }
