@@ -6,6 +6,8 @@ import static org.candour.engine.CaseScenario.returns;
 import static org.candour.engine.TestDates.at;
 import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
@@ -22,7 +26,11 @@ import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.dryrun.CaseDifference;
 import org.candour.engine.dryrun.CaseTrialResult;
@@ -171,6 +179,98 @@ class CaseVersionMigrationTest {
 
       assertEquals(List.of("2026-06-10 OVERDUE"), verdicts(late));
       assertEquals(List.of("2026-06-10 MET_LATE"), verdicts(answered(late)));
+    }
+
+    /** The request is due 24 hours after the referral. */
+    private ReviewType request(UnaryOperator<TimeLimit> change) {
+      return PathwayFixtures.changing(
+          "request",
+          step ->
+              RecordCopy.with(
+                  (Step.Obligation) step, "limits", step.limits().stream().map(change).toList()));
+    }
+
+    private CaseScenario referredUnder(ReviewType type) {
+      Framework first = Northshire.version(1, LocalDate.of(2026, 1, 1), type);
+      return CaseScenario.referred(
+          CaseScenario.blank("Thu 28 May 2026 9:00").under(new FrameworkHistory(List.of(first))),
+          false);
+    }
+
+    private StepDeadline requestAfterMove(ReviewType type, CaseScenario earlier) {
+      List<StepDeadline> due = movedOn("Tue 9 Jun 2026 11:00", type, earlier).step("request").due();
+      assertEquals(1, due.size());
+      return due.get(0);
+    }
+
+    private final ReviewType binding = request(limit -> limit);
+    private final ReviewType target = request(limit -> RecordCopy.with(limit, "target", true));
+
+    @Test
+    void so_a_passed_target_that_becomes_a_deadline_is_due_on_the_day_of_the_move() {
+      StepDeadline due = requestAfterMove(binding, referredUnder(target));
+
+      assertEquals(StepDeadline.State.OPEN, due.state());
+      assertEquals(Optional.of(LocalDate.of(2026, 6, 9)), due.firstDay());
+    }
+
+    @Test
+    void and_the_check_lists_that_deadline() {
+      CaseFile file = referredUnder(target).caseFile();
+      Framework second = Northshire.version(2, LocalDate.of(2026, 6, 2), binding);
+
+      List<CaseDifference> found =
+          VersionTrial.draft(file.frameworks(), second)
+              .runOn(file, at("Tue 9 Jun 2026 11:00").start())
+              .differences();
+
+      assertEquals(
+          List.of("Ask the agencies DATED true"),
+          found.stream().map(one -> one.step() + " " + one.kind() + " " + one.overdue()).toList());
+    }
+
+    @Test
+    void so_work_that_was_done_after_a_target_does_not_become_late() {
+      CaseScenario done =
+          referredUnder(target)
+              .on("Mon 1 Jun 2026 10:00")
+              .by(PeopleFixtures.MANAGER)
+              .does(done("request"));
+
+      assertFalse(requestAfterMove(binding, done).wasLate());
+    }
+
+    @Test
+    void so_a_missed_deadline_that_becomes_a_target_stays_late() {
+      assertEquals(
+          StepDeadline.State.OVERDUE, requestAfterMove(target, referredUnder(binding)).state());
+      assertTrue(requestAfterMove(target, story).wasLate());
+    }
+
+    @Test
+    void so_a_missed_deadline_keeps_the_rule_that_it_missed() {
+      Rule local = binding.step("request").orElseThrow().limits().get(0).rule();
+      Enforcement other =
+          local.level() == Enforcement.REFUSE ? Enforcement.WARN : Enforcement.REFUSE;
+      for (Rule rule : List.of(RecordCopy.with(local, "national", true), local.at(other))) {
+        ReviewType changed = request(limit -> RecordCopy.with(limit, "rule", rule));
+        StepDeadline owed = requestAfterMove(changed, referredUnder(binding));
+
+        assertEquals(StepDeadline.State.OVERDUE, owed.state());
+        assertEquals(local, owed.rule());
+        assertEquals(local, requestAfterMove(changed, story).rule());
+      }
+    }
+
+    @Test
+    void so_a_limit_that_loses_its_condition_is_due_on_the_day_of_the_move() {
+      Optional<Criterion> never =
+          Optional.of(new Criterion.None(List.of(binding.onlyWhen().orElseThrow())));
+      ReviewType conditional = request(limit -> RecordCopy.with(limit, "onlyWhen", never));
+
+      assertEquals(
+          Optional.of(LocalDate.of(2026, 6, 9)),
+          requestAfterMove(binding, referredUnder(conditional)).day());
     }
 
     @Test

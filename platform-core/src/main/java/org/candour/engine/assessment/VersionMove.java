@@ -15,8 +15,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Keeps a move to another version of the policy from changing the past. A deadline that had been
- * met or missed stays as it was, and no other falls before the day of the move. Work that is
- * postponed keeps its first due date.
+ * met or missed stays as it was, under the rule that it had, and no other falls before the day of
+ * the move. Work that is postponed keeps its first due date.
  *
  * @param before the review just before the move, with later corrections
  * @param move the entry that moved it
@@ -82,6 +82,7 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
                 .filter(
                     was ->
                         (is.agency().isEmpty() || was.agency().equals(is.agency()))
+                            && !beginsToBind(was, is)
                             && alike.test(was, is))
                 .findFirst();
         if (!pairs.containsKey(at) && match.isPresent()) {
@@ -103,13 +104,30 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
     return all;
   }
 
+  /** A date that could not be missed before the move, and now can, is a new limit. */
+  private static boolean beginsToBind(StepDeadline was, StepDeadline is) {
+    return (was.target() && !is.target())
+        || (was.state() == State.NO_LONGER_ASKED && is.state() != State.NO_LONGER_ASKED);
+  }
+
+  private static boolean bindsEqually(StepDeadline was, StepDeadline is) {
+    return was.target() == is.target()
+        && was.rule().national() == is.rule().national()
+        && was.rule().level() == is.rule().level();
+  }
+
   private StepDeadline carried(Step step, StepDeadline was, StepDeadline is) {
-    if (was.dueBefore().equals(is.dueBefore())) {
+    boolean sameDate = was.dueBefore().equals(is.dueBefore());
+    if (sameDate && bindsEqually(was, is)) {
       return is.succeeding(was);
     }
     if (was.met().isPresent() && was.met().equals(is.met())) {
       return was;
     }
+    if (sameDate) {
+      return hadPassed(was) ? was.inPlaceOf(is) : is.succeeding(was);
+    }
+
     // Each turn of a repeated step has a date of its own, and so does one that was given more time.
     boolean sameTurn =
         was.met().isEmpty()

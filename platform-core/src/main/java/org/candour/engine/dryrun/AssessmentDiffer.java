@@ -170,8 +170,13 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
     List<StepDeadline> was = new ArrayList<>(before);
     List<StepDeadline> is = new ArrayList<>(after);
     List<CaseDifference> all = new ArrayList<>();
-    pair(was, is, (a, b) -> sameRule(a, b) && a.responsibleParty().equals(b.responsibleParty()))
+    BiPredicate<StepDeadline, StepDeadline> sameLimit =
+        (a, b) -> sameRule(a, b) && a.responsibleParty().equals(b.responsibleParty());
+    // A limit can have an earlier target under the same rule.
+    pair(was, is, sameLimit.and((a, b) -> a.target() == b.target()))
         .forEach(both -> moved(review, both).ifPresent(all::add));
+    pair(was, is, sameLimit).forEach(both -> moved(review, both).ifPresent(all::add));
+
     pair(was, is, AssessmentDiffer::sameRule)
         .forEach(both -> all.add(date(Kind.OWED_BY_OTHERS, review, both)));
     // A limit that was given its own wording has a new rule id.
@@ -218,6 +223,9 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
   }
 
   private Optional<CaseDifference> moved(String review, DeadlinePair both) {
+    if (both.was().target() && !both.is().target() && both.is().dueBefore().isPresent()) {
+      return Optional.of(date(Kind.DATED, review, both).asAdded(isOverdue(both.is())));
+    }
     if (both.was().dueBefore().equals(both.is().dueBefore())) {
       return Optional.empty();
     }
