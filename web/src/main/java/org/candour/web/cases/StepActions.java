@@ -51,6 +51,13 @@ public record StepActions(CaseView view, ReviewStatus review, StepStatus status)
                     .map(this::href));
   }
 
+  /** Returns only the actions that change a due date, for a step that is never a task. */
+  List<Action> extensions() {
+    List<String> urls =
+        offers().filter(offer -> offer.act() == Act.EXTEND).map(this::href).toList();
+    return others().stream().filter(action -> urls.contains(action.href())).toList();
+  }
+
   /** Returns every other action. */
   List<Action> others() {
     List<Action> actions = new ArrayList<>();
@@ -97,12 +104,17 @@ public record StepActions(CaseView view, ReviewStatus review, StepStatus status)
         || (status.step().owner() instanceof Owner.ByAgency && view.caller().canActForOthers());
   }
 
-  /** While a step waits, only its meeting or its date can be planned. */
+  /**
+   * While a step waits, only its meeting or its date can be planned, or a running clock extended.
+   */
   private boolean isTooEarly(Offer offer) {
     boolean plans =
         (offer.act() == Act.PLAN_DAY || (offer.act() == Act.PLAN_MEETING && offer.open()))
             && isNearlyOpen();
-    return status.state() == StepStatus.State.WAITS && !plans;
+    boolean extendsClock =
+        offer.act() == Act.EXTEND
+            && status.due().stream().anyMatch(due -> due.isOpen() && due.dueBefore().isPresent());
+    return status.state() == StepStatus.State.WAITS && !plans && !extendsClock;
   }
 
   /** Whether a date is already planned, or a prerequisite has started. */

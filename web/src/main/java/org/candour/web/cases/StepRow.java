@@ -59,7 +59,7 @@ public record StepRow(
               .filter(due -> due.state() == StepDeadline.State.OVERDUE)
               .map(due -> Badge.of(due, now))
               .orElse(new Badge(Badge.Look.REST, "Date only")),
-          List.of(),
+          actions.extensions(),
           DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
           List.of("It is completed when “" + completedBy.get().step().name() + "” is recorded."));
     }
