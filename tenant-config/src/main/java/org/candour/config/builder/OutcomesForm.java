@@ -314,6 +314,8 @@ public final class OutcomesForm extends BuilderForm {
     if (entries.changed(row.field(NEXT))) {
       option.remove("closes", "called", REOPENS, COUNTS_AS, LEADS_TO);
     }
+    String[] parts = answer.split(SEPARATOR, 2);
+    String detail = parts.length > 1 ? parts[1] : "";
     switch (next) {
       case BACK ->
           option.set(
@@ -325,28 +327,48 @@ public final class OutcomesForm extends BuilderForm {
       case START -> {
         entries.required(field, "Select the type of review that " + name + " starts");
         if (mustBeCounted()) {
-          option.putIfAbsent(COUNTS_AS, Outcomes.OTHER_ACTION);
+          countAsStarting(option, parts[0], detail);
         }
       }
       default -> {
         if (mustBeCounted()) {
           entries.required(field, "Select how the figures count " + name);
         }
-        String[] category = answer.split(SEPARATOR, 2);
-        option.set(COUNTS_AS, category[0]).set(LEADS_TO, category.length > 1 ? category[1] : "");
+        option.set(COUNTS_AS, parts[0]).set(LEADS_TO, detail);
       }
     }
     if (entries.changed(row.field(NEXT))) {
       outcomes.relink(option.key(), next).ifPresent(why -> entries.reject(row.field(NEXT), why));
     }
     if (next == Next.START && !answer.isEmpty()) {
-      String[] start = answer.split(SEPARATOR, 2);
-      outcomes.open(entries, document, option.key(), start[0], start.length > 1 ? start[1] : "");
+      outcomes.open(entries, document, option.key(), parts[0], detail);
     }
     OptionRestriction.inherit(current, option);
+    OptionRestriction.lift(current, option);
     if (next != Next.END && entries.changed(row.field(NEXT))) {
       new LocalCriteria(document.open(path.parent().parent())).allow(option);
     }
+  }
+
+  /** An outcome that starts a statutory review holds one. */
+  private void countAsStarting(PolicyNode option, String type, String decidedAs) {
+    Optional<StartedReview> statutory =
+        policy
+            .framework()
+            .flatMap(framework -> framework.pathway(type))
+            .map(next -> new StartedReview(next, decidedAs))
+            .filter(StartedReview::isStatutory);
+    if (statutory.isPresent()) {
+      Optional<StatutoryReview> kind = place.review().flatMap(statutory.get()::kind);
+      option
+          .set(COUNTS_AS, OptionRestriction.STATUTORY_REVIEW)
+          .set(LEADS_TO, kind.map(StatutoryReview::keyword).orElse(""));
+      return;
+    }
+    if (option.texts(COUNTS_AS).contains(OptionRestriction.STATUTORY_REVIEW)) {
+      option.remove(COUNTS_AS, LEADS_TO);
+    }
+    option.putIfAbsent(COUNTS_AS, Outcomes.OTHER_ACTION);
   }
 
   @Override

@@ -32,6 +32,18 @@ public final class OptionRestriction {
     }
   }
 
+  /** Removes the restriction from an option that now holds the statutory review. */
+  public static void lift(PolicyNode existing, PolicyNode option) {
+    for (PolicyNode other : existing.children()) {
+      if (countsAs(option, STATUTORY_REVIEW)
+          && countsAs(other, NO_REVIEW)
+          && option.has("when")
+          && option.get("when").equals(other.get("when"))) {
+        option.remove("when", "rule");
+      }
+    }
+  }
+
   private static boolean countsAs(PolicyNode option, String category) {
     return option.texts("counts as").contains(category);
   }
