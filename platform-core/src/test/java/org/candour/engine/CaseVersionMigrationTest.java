@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
 import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.pathway.Guards;
 import org.candour.domain.pathway.ReviewType;
@@ -37,6 +39,8 @@ import org.candour.engine.dryrun.CaseTrialResult;
 import org.candour.engine.dryrun.VersionTrial;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.ReviewFiguresCalculator;
+import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.OwedTask;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -171,6 +175,38 @@ class CaseVersionMigrationTest {
           movedOn("Tue 9 Jun 2026 11:00", checkingBefore("request", "publish"), story);
 
       assertEquals(StepStatus.State.OPEN, after.step("check").state());
+    }
+
+    private List<OwedTask.Timing> owedReturns(CaseScenario scenario) {
+      return new CaseSummariser(scenario.caseFile(), scenario.assessment())
+          .summarise("case").tasks().stream()
+              .filter(task -> task.step().equals("returns"))
+              .map(OwedTask::timing)
+              .distinct()
+              .toList();
+    }
+
+    @Test
+    void so_a_longer_limit_is_not_an_extension_but_keeps_the_first_date() {
+      CaseScenario after = movedOn("Tue 9 Jun 2026 9:00", PathwayFixtures.rapidReview(14), story);
+      CaseScenario extended =
+          after
+              .by(PeopleFixtures.MANAGER)
+              .reports(
+                  on("Tue 9 Jun 2026"),
+                  new DeadlineExtended(
+                      "r1",
+                      "returns",
+                      "NS-H-03",
+                      LocalDate.of(2026, 6, 30),
+                      Map.of("reason", new Value.Text("Records are archived."))));
+
+      assertEquals(
+          List.of(OwedTask.Timing.of(OwedTask.Kind.DEADLINE, LocalDate.of(2026, 6, 16))),
+          owedReturns(after));
+      assertEquals(
+          Optional.of(LocalDate.of(2026, 6, 10)), after.step("returns").due().get(0).firstDay());
+      assertTrue(owedReturns(extended).get(0).isExtended());
     }
 
     @Test

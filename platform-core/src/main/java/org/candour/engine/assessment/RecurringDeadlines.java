@@ -88,6 +88,7 @@ record RecurringDeadlines(
             due.basis().requested(),
             Optional.empty(),
             Optional.empty(),
+            false,
             due.blackoutDays(),
             List.of(),
             Optional.empty()),

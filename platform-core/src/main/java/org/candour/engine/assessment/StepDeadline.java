@@ -59,6 +59,7 @@ public record StepDeadline(
    *     has yet to be, or this is not one agency's deadline
    * @param missed the first date that an agency missed before it was given more time
    * @param first the date that it had before a send-back or a move to another version changed it
+   * @param relaxed whether only a move to another version has made it later than its first date
    * @param blackoutDays the blackout days
    * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
    * @param shared empty unless it is a return for which the policy gives every agency one date
@@ -72,6 +73,7 @@ public record StepDeadline(
       Optional<LocalDate> requested,
       Optional<LocalDate> missed,
       Optional<LocalDate> first,
+      boolean relaxed,
       Optional<BlackoutDays> blackoutDays,
       List<Clock> clocks,
       Optional<SharedDate> shared) {
@@ -90,6 +92,7 @@ public record StepDeadline(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          false,
           Optional.empty(),
           List.of(),
           Optional.empty());
@@ -105,6 +108,7 @@ public record StepDeadline(
           requested,
           missed,
           first,
+          relaxed,
           blackoutDays,
           List.of(),
           shared);
@@ -120,6 +124,7 @@ public record StepDeadline(
           requested,
           missed,
           first,
+          relaxed,
           blackoutDays,
           clocks,
           other);
@@ -128,7 +133,8 @@ public record StepDeadline(
     private Basis withHistory(
         Optional<LocalDate> firstRequested,
         Optional<LocalDate> firstMissed,
-        Optional<LocalDate> firstDue) {
+        Optional<LocalDate> firstDue,
+        boolean isRelaxed) {
       return new Basis(
           calculation,
           opens,
@@ -138,6 +144,7 @@ public record StepDeadline(
           firstRequested,
           firstMissed,
           firstDue,
+          isRelaxed,
           blackoutDays,
           clocks,
           shared);
@@ -229,6 +236,7 @@ public record StepDeadline(
             basis.requested(),
             basis.missed(),
             basis.first(),
+            basis.relaxed(),
             blackoutDays(),
             clocks(),
             basis.shared());
@@ -388,6 +396,11 @@ public record StepDeadline(
    * Returns a copy that remembers the first date of the deadline that it replaces, and any miss.
    */
   StepDeadline succeeding(StepDeadline was) {
+    return succeeding(was, was.basis.relaxed() && dueBefore.equals(was.dueBefore));
+  }
+
+  private StepDeadline succeeding(StepDeadline was, boolean byPolicy) {
+
     Optional<LocalDate> first =
         was.firstDay().filter(day -> firstDay().map(day::isBefore).orElse(true)).or(basis::first);
     boolean givenTimeLate =
@@ -395,14 +408,24 @@ public record StepDeadline(
     Optional<LocalDate> missed =
         was.basis.missed().or(() -> givenTimeLate ? was.day() : basis.missed());
     Optional<LocalDate> requested = was.basis.requested().or(basis::requested);
+    boolean relaxed =
+        byPolicy
+            && extendedFrom().isEmpty()
+            && missed.isEmpty()
+            && first.flatMap(earlier -> day().filter(earlier::isBefore)).isPresent();
     return new StepDeadline(
         requirement,
         party,
-        basis.withHistory(requested, missed, first),
+        basis.withHistory(requested, missed, first, relaxed),
         dueBefore,
         message,
         state,
         met);
+  }
+
+  /** The same as {@link #succeeding}, where another version of the policy has set its date. */
+  StepDeadline redatedFrom(StepDeadline was) {
+    return succeeding(was, was.basis.relaxed() || was.firstDay().equals(was.day()));
   }
 
   /** Returns a deadline that keeps its date, although the work was counted afresh as another. */
@@ -476,6 +499,7 @@ public record StepDeadline(
             basis.requested(),
             basis.missed(),
             basis.first(),
+            basis.relaxed(),
             blackoutDays(),
             List.of(),
             basis.shared());

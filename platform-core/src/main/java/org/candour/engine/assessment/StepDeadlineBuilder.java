@@ -393,6 +393,7 @@ record StepDeadlineBuilder(
                 .map(request -> request.when().day()),
             missed,
             Optional.empty(),
+            false,
             calculated.barred(),
             count.clock().runningClocks(limit.shape()),
             Optional.empty()),

@@ -139,7 +139,7 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
       return was.inPlaceOf(is);
     }
     boolean sameWork = was.isOpen() && step.recurrence().isEmpty();
-    return sameWork ? notBeforeMove(is).succeeding(was) : notBeforeMove(is);
+    return sameWork ? notBeforeMove(is).redatedFrom(was) : notBeforeMove(is);
   }
 
   /** A limit that the new version lacks stays if it had been met or missed. */

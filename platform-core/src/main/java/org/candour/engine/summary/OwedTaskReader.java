@@ -163,7 +163,7 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
     LocalDate first = firstDate(due);
     return new Timing(
         due.target() ? Kind.TARGET : Kind.DEADLINE,
-        due.firstDay().filter(first::isAfter).orElse(first),
+        due.firstDay().filter(day -> day.isBefore(first) && !due.basis().relaxed()).orElse(first),
         due.basis().missed(),
         due.dueBefore().orElseThrow());
   }

@@ -92,6 +92,11 @@ public record DeadlineView(
     due.extendedFrom()
         .ifPresent(
             d -> notes.add("It was " + LondonTime.format(d) + " before the deadline was changed."));
+    due.firstDay()
+        .filter(first -> due.basis().relaxed())
+        .map(LondonTime::format)
+        .ifPresent(
+            first -> notes.add("The policy changed this date. It was first due on " + first + "."));
     if (due.target()) {
       notes.add("This is a target date, so the task is not overdue if it passes.");
     }
