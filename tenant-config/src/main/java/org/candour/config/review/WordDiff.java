@@ -50,7 +50,7 @@ final class WordDiff {
     if (!number) {
       return was.size() + is.size() <= SHORT
           ? String.join(" ", was) + " → " + String.join(" ", is)
-          : shorten(gone) + " → " + shorten(added);
+          : sentences(was, start, end) + " → " + sentences(is, start, end);
     }
     // A unit can have two words, as in "working days".
     int next = is.size() - end;
@@ -61,6 +61,19 @@ final class WordDiff {
             is.subList(next, next + unit))
         .flatMap(List::stream)
         .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the whole sentences that lie between so many words at the start and at the end. */
+  private static String sentences(List<String> words, int start, int end) {
+    int from = start;
+    while (from > 0 && !words.get(from - 1).endsWith(".")) {
+      from--;
+    }
+    int to = words.size() - end;
+    while (to < words.size() && !words.get(to - 1).endsWith(".")) {
+      to++;
+    }
+    return String.join(" ", words.subList(from, to)).replaceFirst("\\.$", "");
   }
 
   /** Returns the words that the other phrase lacks, ignoring those that only join a list. */

@@ -12,4 +12,14 @@ class WordDiffTest {
     assertThat(WordDiff.of("Within 7 working days of it.", "Within 5 working days of it."))
         .isEqualTo("7 → 5 working days");
   }
+
+  @Test
+  void other_changes_to_a_long_text_are_shown_as_the_whole_sentences_that_differ() {
+    assertThat(
+            WordDiff.of(
+                "It is due in June. The Chair can extend it, with a reason. It is recorded.",
+                "It is due in June. The Chair can extend it once, by a month, with a reason. It is recorded."))
+        .isEqualTo(
+            "The Chair can extend it, with a reason → The Chair can extend it once, by a month, with a reason");
+  }
 }
