@@ -299,7 +299,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     if (selectedRole().isEmpty()) {
       return List.of(missingRoleError());
     }
-    return agency().isEmpty()
+    return agency().isEmpty() && holding().filter(framework()::allowsNoAgency).isEmpty()
         ? List.of(FieldError.input(AGENCY, "Select their agency or organisation"))
         : List.of();
   }

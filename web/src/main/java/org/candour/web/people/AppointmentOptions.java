@@ -41,7 +41,11 @@ record AppointmentOptions(Framework framework) {
   /** Returns the agency options. The first stands for the agency of the post or seat. */
   List<Pick> agencies(String picked) {
     List<Pick> picks = new ArrayList<>();
-    picks.add(new Pick("", "Select an agency, unless the role has its own", picked.isEmpty()));
+    picks.add(
+        new Pick(
+            "",
+            "Select an agency, unless the role has its own or is independent",
+            picked.isEmpty()));
     framework
         .agencies()
         .values()

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.lists.ListRows;
@@ -262,6 +263,26 @@ class PeoplePagesTest {
     assertTrue(choices.holding("post:king", "agency-1").isEmpty());
     assertTrue(choices.holding("", "agency-1").isEmpty());
     assertTrue(choices.holding("seat:attic", "agency-1").isEmpty());
+  }
+
+  @Test
+  void ask_for_an_agency_only_if_the_role_needs_one() {
+    Framework policy = CasePageFixture.policy(CasePageFixture.templateText("children"));
+    Caller caller =
+        CasePageFixture.of(policy, policy.pathway("rapid-review").orElseThrow())
+            .orElseThrow()
+            .caller();
+    BiFunction<String, String, String> page =
+        (words, role) -> {
+          AppointmentForm form =
+              new AppointmentForm(
+                  BEN, view(policy, true), caller, formData("what", words, "which", role));
+          return submitted(form.roleFlow(), form.formData());
+        };
+
+    assertFalse(
+        page.apply("scrutineer", "post:independent-scrutineer").contains("Select their agency"));
+    assertTrue(page.apply("contact", "agency").contains("Select their agency"));
   }
 
   @ParameterizedTest
