@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.PlanText;
 import org.candour.application.reviews.actions.ProposalText;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.Step;
@@ -46,11 +47,15 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
 
   private static Optional<PlanSummary> ofProposals(
       CaseView view, ProposalAdoption adoption, Step step, String url) {
-    List<String> lines =
+    List<ProposalText> adopted =
         adoption.proposals().adoptedAt(adoption.review(), step.id()).stream()
             .map(proposal -> ProposalText.of(proposal, adoption.proposals(), view))
-            .map(text -> text.name() + ": " + text.paragraph())
             .toList();
+    // A step that makes the plan has already given their words.
+    List<String> lines =
+        step.items().makesPlan()
+            ? adopted.stream().map(ProposalText::name).toList()
+            : lines(adopted);
     List<String> obstacles =
         adoption.obstacles(
             step,
@@ -74,7 +79,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
               Plural.count(plan.recommendations().size(), "recommendation")
                   + " and "
                   + Plural.count(plan.actions().size(), "action"),
-              List.of(),
+              lines(new PlanText(view, review, agreed.ofReview(review), proposals).all()),
               PlanRequirements.of(step, PlanRequirements.agreeingOption(step), plan).stream()
                   .map(Reason::message)
                   .toList(),
@@ -113,6 +118,10 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                 List.of(),
                 url))
         : List.of();
+  }
+
+  private static List<String> lines(List<ProposalText> texts) {
+    return texts.stream().map(text -> text.name() + ": " + text.paragraph()).toList();
   }
 
   private static String describeOverdue(CaseView view, ActionStatus action) {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.reviews.actions.PlanText;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.document.write.pdf.TableLayout;
@@ -27,6 +28,7 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedAnswer;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -112,8 +114,25 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     answers.stream()
         .filter(Answer::isDeparture)
         .forEach(reason -> rows.add(departure(entry, reason)));
+    rows.addAll(recommendations(known));
     passages.addAll(ItemPassages.labelled(rows));
     return passages;
+  }
+
+  /** Gives the recommendations and the responses that were before a meeting about the plan. */
+  private List<Row> recommendations(KnownEntry decision) {
+    CaseView view = minuted.view();
+    String review = minuted.item().review();
+    if (view.assessment()
+        .stepDefinition(review, minuted.item().step())
+        .filter(step -> step.items().makesPlan())
+        .isEmpty()) {
+      return List.of();
+    }
+    Journal then = Journal.of(view.history()).asOf(decision.entry().metadata().recorded());
+    return PlanText.of(view, review, then).recommendations().stream()
+        .map(text -> Row.asked(text.name(), new Passage.Words(text.paragraph())))
+        .toList();
   }
 
   private Row outcome(KnownEntry known, JournalEntry entry) {

@@ -14,7 +14,7 @@ import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.text.FrameworkNames;
 
 /**
- * A proposal in words, the same on pages and in a pack.
+ * A recommendation or action in words, the same on pages and in a pack.
  *
  * @param name such as "Proposed action 2"
  * @param details the sentences that follow its text
@@ -60,7 +60,7 @@ public record ProposalText(String name, String text, List<String> details) {
   }
 
   /** Empty if the recommendation was only proposed, and has been removed. */
-  private static Optional<String> nameOf(String recommendation, PlanProposals proposals) {
+  static Optional<String> nameOf(String recommendation, PlanProposals proposals) {
     String id = proposals.currentId(recommendation);
     return id.startsWith(ProposalEvent.ID_PREFIX)
         ? proposals.find(id).map(proposals::nameOf).map(Sentence::uncapitalise)

@@ -14,8 +14,10 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.web.CasePageFixture;
+import org.candour.web.PlanFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.form.FormData;
@@ -89,6 +91,15 @@ class ProposalPagesTest {
             PlanSummary.of(proposed.view(), "review-1", proposed.actionStep().orElseThrow().step()))
         .flatExtracting(PlanSummary::lines)
         .anyMatch(line -> line.startsWith("Proposed action 1: Ring them."));
+  }
+
+  @Test
+  void the_step_gives_every_recommendation_with_its_response_and_actions() {
+    CasePageFixture fixture = PlanFixture.proposed();
+    Step step = fixture.type.step(PlanFixture.STEP).orElseThrow();
+
+    assertThat(String.join(" ", PlanSummary.of(fixture.view(), "review-1", step).get(0).lines()))
+        .containsSubsequence("Recommendation 1: Listen.", "Ring them.", PlanFixture.REFUSAL);
   }
 
   @Test
