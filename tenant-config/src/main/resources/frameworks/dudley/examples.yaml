@@ -1097,6 +1097,7 @@ examples:
     rows:
       - { when: { by: housing, do: imrs-returned }, then: { steps: { imrs-returned: open } } }
       - { when: { by: housing, do: imrs-returned, answers: { author-independent: no } }, then: { refused: [DU-L-07] } }
+      - { name: A small provider says why its author is not independent, when: { by: housing, do: imrs-returned, answers: { author-independent: no }, why: We have one manager. }, then: { marked: { overridden: [DU-L-07] } } }
       - { when: { by: housing, do: imrs-returned, without: author-independent }, then: { refused: [DU-L-07] } }
       - { when: { by: housing, do: imrs-returned, answers: { terms-answered: none, imr-chronology: none, records-reviewed: none, people-interviewed: none } } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes } } }

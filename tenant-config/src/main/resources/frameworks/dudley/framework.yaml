@@ -1405,8 +1405,8 @@ reviews:
         rule: DU-L-07
         says: Each agency involved arranges an individual management review by a manager who is independent of the case.
         cites: Framework, Process
-        level: refuse
-        assumed: A manager is independent if they were not involved in the case and did not manage anyone who was.
+        level: refuse unless a reason is given
+        assumed: A manager is independent if they were not involved in the case and did not manage anyone who was. An agency with no such manager says why.
         guidance: ["The review must address the terms of reference and include a chronology, a review of your records and interviews with the key people. Attach it, or complete every part on this form."]
         asks:
           management-review:
@@ -1420,7 +1420,7 @@ reviews:
             template: [Author and independence from the case, Response to the terms of reference, Review of records, Interviews, Analysis and good practice, Recommendations for your agency]
             hint: Needed unless you answer every part on this form.
             covers: [terms-answered, imr-chronology, records-reviewed, people-interviewed]
-          author-independent: { name: Is the author independent of the case?, takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
+          author-independent: { name: Is the author independent of the case?, hint: "If not, you will be asked why when you send this.", takes: yes or no, personal: no, must be: yes, rule: DU-L-07 }
           terms-answered:
             name: How does your review address the terms of reference?
             takes: text

@@ -28,6 +28,9 @@ import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -350,6 +353,18 @@ class ReturnPagesTest {
 
   private static String involved(CaseView view) {
     return view.assessment().reviews().get(0).namedOn().keySet().iterator().next();
+  }
+
+  @Test
+  void ask_for_a_reason_only_when_one_would_let_the_return_be_sent() {
+    ReturnView review = returns().findFirst().orElseThrow();
+    Rule rule = review.duty().rule().at(Enforcement.REFUSE_UNLESS_REASON);
+    FormData no = formData("do", "send");
+    List<FieldError> errors =
+        List.of(new ReturnForm(review, no).toError(Reason.of(rule, "independent", "It is No.")));
+
+    assertThat(render(review, no, errors)).contains("name=\"why\"");
+    assertThat(render(review, FormData.empty(), List.of())).doesNotContain("name=\"why\"");
   }
 
   private static String managementReviewPage(CaseView view, List<FileView> files) {
