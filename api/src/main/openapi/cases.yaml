@@ -2686,6 +2686,7 @@ components:
             member: { type: string, maxLength: 200, description: "The id of a relative or practitioner, or `subject`." }
             outcome: { type: string, enum: [done, declined, not-reached, not-attempted] }
             note: { type: string, maxLength: 20000, description: "What was said or done. For `not-attempted`, the reason is required." }
+            publicationView: { type: string, maxLength: 20000, description: "A relative's view on publication. Unlike `note`, it is shown to everyone who reads the review." }
     NoteContact:
       description: "Notes a call, visit or letter that belongs to no step."
       allOf:

@@ -44,7 +44,8 @@ final class ContactCommandParser {
         json.text("step"),
         json.text(MEMBER),
         json.text("outcome"),
-        json.optionalNarrative(NOTE));
+        json.optionalNarrative(NOTE),
+        json.optionalNarrative("publicationView"));
   }
 
   static CaseCommand note(JsonRequest json, Framework framework) {

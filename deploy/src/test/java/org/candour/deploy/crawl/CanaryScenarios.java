@@ -466,7 +466,7 @@ record CanaryScenarios(DemoUsers users) {
     subject.onCase(UNIT, "{'do': 'name-family-contact', 'person': '@FAMILY_CONTACT'}");
     subject.onCase(
         Role.FAMILY_CONTACT,
-        "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE'}");
+        "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE', 'publicationView': '$PUBLICATION_VIEW'}");
     openOtherReview(subject);
     subject.remember("review", "review-2");
     return subject;

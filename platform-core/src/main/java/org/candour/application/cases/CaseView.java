@@ -37,6 +37,7 @@ import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.PanelView;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.contacts.FamilyView;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.participants.AssignedTask;
@@ -185,6 +186,11 @@ public record CaseView(
         || Journal.of(history).find(sequence).stream()
             .flatMap(known -> known.entry().event().answers().values().stream())
             .anyMatch(answer -> answer.displayText().contains(RestrictedWords.MARKER));
+  }
+
+  /** Returns the family's views on publishing a review, each as a paragraph. */
+  public List<String> familyViews(String review) {
+    return FamilyView.in(Journal.of(history), review).stream().map(FamilyView::paragraph).toList();
   }
 
   public List<CaseAccessRules.Declaration> toDeclare() {

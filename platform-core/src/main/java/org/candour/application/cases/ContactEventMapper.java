@@ -32,6 +32,9 @@ record ContactEventMapper(CommandContext context, List<JournalEntry> journal) {
       Map<String, Value> answers =
           new HashMap<>(contact.note().map(ContactEventMapper::note).orElse(Map.of()));
       answers.put(ContactFields.OUTCOME, new Value.Choice(contact.outcome()));
+      contact
+          .publicationView()
+          .ifPresent(view -> answers.put(ContactFields.PUBLICATION_VIEW, new Value.Text(view)));
       return new ContactEvent.ContactMade(
           contact.review(), contact.step(), contact.member(), answers);
     }

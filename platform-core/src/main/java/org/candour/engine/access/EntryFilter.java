@@ -24,6 +24,7 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.MeetingRecordAnswered;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -50,6 +51,7 @@ import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.ContactFields;
 import org.jspecify.annotations.Nullable;
 
 /** Applies each entry's {@link Audience} to one reader of a case. */
@@ -464,6 +466,12 @@ final class EntryFilter {
     }
     if (event instanceof ActionsReminded reminder) {
       return new ActionsReminded(only(reminder.actions(), this::seesAction));
+    }
+    if (event instanceof ContactEvent.ContactMade) {
+      // The view on publication was given to be passed on. The rest of the log is private.
+      Map<String, Value> passedOn = new HashMap<>(event.answers());
+      passedOn.keySet().retainAll(Set.of(ContactFields.PUBLICATION_VIEW));
+      return event.withAnswers(passedOn);
     }
     return event.withAnswers(Map.of());
   }

@@ -25,6 +25,7 @@ public final class ContactFields {
   public static final String LEFT_OUT = "left-out";
   public static final String OUTCOME = "outcome";
   public static final String NOTE = "note";
+  public static final String PUBLICATION_VIEW = "publication-view";
   public static final String PROMISE = "promise";
 
   /** The outcome of a contact that took place. */
@@ -96,6 +97,11 @@ public final class ContactFields {
           true);
 
   public static final Field NOTE_FIELD = narrative(NOTE, "What was said or done", "");
+
+  /** The only answer that everyone who reads the review is shown. */
+  public static final Field PUBLICATION_VIEW_FIELD =
+      narrative(PUBLICATION_VIEW, "Their view on publication", "");
+
   public static final Field PROMISE_FIELD = narrative(PROMISE, "What was promised", "");
 
   private ContactFields() {}
@@ -113,8 +119,10 @@ public final class ContactFields {
     if (event instanceof ContactEvent.ContactDetailsRecorded details) {
       return Contacts.isPractitioner(details.member()) ? OF_PRACTITIONER : OF_FAMILY_MEMBER;
     }
-    if (event instanceof ContactEvent.ContactMade) {
-      return List.of(OUTCOME_FIELD, NOTE_FIELD);
+    if (event instanceof ContactEvent.ContactMade made) {
+      return Contacts.isPractitioner(made.member())
+          ? List.of(OUTCOME_FIELD, NOTE_FIELD)
+          : List.of(OUTCOME_FIELD, NOTE_FIELD, PUBLICATION_VIEW_FIELD);
     }
     return List.of(event instanceof ContactEvent.PromiseMade ? PROMISE_FIELD : NOTE_FIELD);
   }

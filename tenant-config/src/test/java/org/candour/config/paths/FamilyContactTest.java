@@ -57,6 +57,22 @@ class FamilyContactTest {
   }
 
   @Test
+  void a_view_on_publication_reaches_readers_of_the_review_but_the_note_does_not() {
+    c.does(
+        shown(1, "done", "She wept.")
+            .withAnswers(
+                Map.of(
+                    "outcome", CaseDriver.choice("done"),
+                    "note", text("She wept."),
+                    "publication-view", text("She objects."))));
+
+    assertThat(seenBy("inspector").journal().toString())
+        .contains("She objects.")
+        .doesNotContain("She wept.");
+    assertThat(seenBy("officer").journal().toString()).doesNotContain("She objects.");
+  }
+
+  @Test
   void a_step_stays_open_until_every_relative_has_an_answer() {
     c.does(shown(1, "done", ""), shown(2, "declined", ""));
     assertThat(c.step("shown").state()).isEqualTo(State.OPEN);

@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
@@ -62,6 +64,26 @@ class PublicationPagesTest {
     return render(
         "publication.vm",
         PublicationPage.of(review.view(person), Optional.empty(), FormView.empty()));
+  }
+
+  @Test
+  void shows_the_familys_view_and_not_the_note() {
+    review.confirmed("Adult A", review.signedOff("Adult A", "whole"));
+    assertThat(tab("mo")).doesNotContain("view on publication");
+
+    PublishingCase.done(
+        review.record(
+            "mo",
+            new ContactCommand.RecordContact(
+                PublishingCase.REVIEW,
+                "family-shown",
+                "subject",
+                "done",
+                Optional.of("She wept."),
+                Optional.of("She <objects>.")),
+            CommandOptions.now()));
+
+    assertThat(tab("mo")).contains("She &lt;objects&gt;.").doesNotContain("She wept.");
   }
 
   private String prepareForm() {

@@ -26,12 +26,27 @@ public sealed interface ContactCommand extends CaseCommand {
   record ChangeContactDetails(String member, Map<String, Value> details)
       implements ContactCommand {}
 
-  /** Records a step for one person. */
+  /**
+   * Records a step for one person.
+   *
+   * @param publicationView a relative's view, to pass on to those who decide on publication
+   */
   @Stored("RecordContact")
   @CommandLabel("Record a contact")
   record RecordContact(
-      String review, String step, String member, String outcome, Optional<String> note)
-      implements ContactCommand {}
+      String review,
+      String step,
+      String member,
+      String outcome,
+      Optional<String> note,
+      Optional<String> publicationView)
+      implements ContactCommand {
+    /** Creates a contact with no view to pass on. */
+    public RecordContact(
+        String review, String step, String member, String outcome, Optional<String> note) {
+      this(review, step, member, outcome, note, Optional.empty());
+    }
+  }
 
   /** Notes a contact that belongs to no step. */
   @Stored("NoteContact")

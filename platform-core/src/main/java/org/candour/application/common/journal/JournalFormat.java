@@ -28,6 +28,7 @@ import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand;
@@ -165,6 +166,7 @@ public final class JournalFormat {
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(PublicReferralCommand.ContactWarning.class, ContactWarningMixin.class)
             .addMixIn(ReturnRequestCommand.RequestReturns.class, RequestReturnsMixin.class)
+            .addMixIn(ContactCommand.RecordContact.class, RecordContactMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
             .build();
@@ -351,6 +353,11 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> type();
+  }
+
+  interface RecordContactMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> publicationView();
   }
 
   /** Omits an absent proposal, to match requests serialised before its fields existed. */

@@ -22,6 +22,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.FamilyView;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
@@ -159,6 +160,10 @@ record PackSummary(
 
   private List<Row> warnings() {
     List<Row> rows = new ArrayList<>();
+    FamilyView.in(Journal.of(view.history()).asOf(made), review.review()).stream()
+        .filter(given -> partOf(given.sequence()).filter(part -> !part.isWithdrawn()).isPresent())
+        .map(given -> new Passage.Words(unsafe.withholdFrom(given.paragraph())))
+        .forEach(words -> rows.add(Row.named(FamilyView.HEADING, words)));
     review
         .delay()
         .ifPresent(

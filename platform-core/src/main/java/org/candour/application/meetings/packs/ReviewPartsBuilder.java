@@ -72,6 +72,7 @@ record ReviewPartsBuilder(
                                 : part))
         .forEach(parts::add);
     new ProposalsPart(snapshot).part().ifPresent(parts::add);
+    parts.addAll(new FamilyViewParts(snapshot).all());
     parts.addAll(new ReplyParts(snapshot).all());
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();

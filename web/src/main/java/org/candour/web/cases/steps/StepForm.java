@@ -18,6 +18,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -223,6 +224,9 @@ final class StepForm {
                 && view.proposals().ofReview(target.review()).isEmpty()
             ? List.of()
             : PlanSummary.of(view, target.review(), step),
+        step instanceof Step.Obligation && PublicationRules.of(step).isEmpty()
+            ? List.of()
+            : view.familyViews(target.review()),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
         CaseHeader.scrutinyReportUrl(view));
   }

@@ -85,6 +85,7 @@ public record StepPage(
       List<ReferralSummary> referrals,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
+      List<String> familyViews,
       List<ReportSummary> reports,
       String scrutinyReportHref) {}
 

@@ -168,6 +168,7 @@ public record DecisionForm(
         AgencyEnquiries.of(view, review).stillOpen(),
         EarlierDecision.answeredBy(view, review, step.id()),
         PlanSummary.of(view, item.review(), step),
+        view.familyViews(item.review()),
         StepDocuments.atMeeting(view, review, step.id()),
         criteria(),
         view.family().hasSeveralSubjects());

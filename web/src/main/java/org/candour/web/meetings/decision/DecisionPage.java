@@ -44,6 +44,7 @@ public record DecisionPage(
       List<String> stillOpen,
       List<EarlierDecision> earlier,
       List<PlanSummary> plan,
+      List<String> familyViews,
       StepDocuments documents,
       List<AnswerLine> tests,
       boolean severalSubjects) {}

@@ -27,6 +27,8 @@ record ContactLogForms(ContactsView view, Contact person) {
       required(ContactFields.OUTCOME_FIELD).map(Value::displayText);
   static final Control<String> STEP_NOTE =
       optional(ContactFields.NOTE_FIELD).map(Value::displayText);
+  private static final Control<String> PUBLICATION_VIEW =
+      optional(ContactFields.PUBLICATION_VIEW_FIELD).map(Value::displayText);
   private static final Control<String> NOTE =
       required(ContactFields.NOTE_FIELD).map(Value::displayText);
   private static final Control<String> PROMISE =
@@ -38,6 +40,7 @@ record ContactLogForms(ContactsView view, Contact person) {
       String person,
       String safetyWarning,
       boolean doNotContact,
+      boolean ofFamily,
       List<Option> outcomes,
       String onlyBy) {}
 
@@ -51,13 +54,18 @@ record ContactLogForms(ContactsView view, Contact person) {
                     heading,
                     ContactUrls.step(view, person, step),
                     view.caseView().onlyDoneBy(step.review().review(), step.status().step())))
-        .controls(OUTCOME, STEP_NOTE)
+        .controls(OUTCOME, STEP_NOTE, PUBLICATION_VIEW)
         .acceptingPastEvent();
   }
 
   ContactCommand.RecordContact stepCommand(ReviewStepKey step, FormData data) {
     return new ContactCommand.RecordContact(
-        step.review(), step.step(), person.id(), OUTCOME.get(data), STEP_NOTE.find(data));
+        step.review(),
+        step.step(),
+        person.id(),
+        OUTCOME.get(data),
+        STEP_NOTE.find(data),
+        PUBLICATION_VIEW.find(data));
   }
 
   FormFlow noteFlow() {
@@ -96,6 +104,7 @@ record ContactLogForms(ContactsView view, Contact person) {
             ContactLine.title(person),
             person.detail(ContactFields.SAFETY_WARNING).orElse(""),
             person.doNotContact(),
+            !person.isPractitioner(),
             ContactFields.OUTCOME_FIELD.options(),
             onlyBy));
   }

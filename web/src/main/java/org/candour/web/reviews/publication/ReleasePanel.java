@@ -48,6 +48,7 @@ public record ReleasePanel(
     String openHref,
     String pastHref,
     List<String> progress,
+    List<String> familyViews,
     List<ReasonView> ruledOut,
     List<ChecklistLine> checklist,
     Draft draft,
@@ -116,6 +117,7 @@ public record ReleasePanel(
                 CaseHeader.url(caseView), status.key().review(), status.key().step())
             : "",
         progress(caseView, release),
+        caseView.familyViews(status.key().review()),
         release.isRuledOut() && status.editions().isEmpty() ? ruledOut(release) : List.of(),
         unpublished && release.step().state() != StepStatus.State.MET
             ? release.checklist().stream().map(item -> line(caseView, release, item)).toList()
