@@ -21,6 +21,7 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -32,6 +33,8 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.Referrer;
+import org.candour.engine.access.Audience;
+import org.candour.engine.access.EventTraits;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.ContactFields;
@@ -46,12 +49,18 @@ import org.candour.engine.validation.Journal;
 
 /** Says whose each entry and answer of a case is, and which are warnings or restricted. */
 final class CaseTopics {
+  /** The audiences of entries whose text even the case's full readers do not see. */
+  private static final Set<Audience> UNIT_ONLY =
+      Set.of(Audience.AUDITORS, Audience.RETENTION_MANAGERS, Audience.CONFIRMATION);
+
   private final CaseView view;
   private final Map<Long, JournalEntry> entries = new HashMap<>();
   private final Map<Long, JournalEvent> unrestricted = new HashMap<>();
   private final Map<String, RecordedPerson> people = new LinkedHashMap<>();
   private final Set<String> policyQuestions = new HashSet<>();
   private final Set<EntryMetadata> referralNotes = new HashSet<>();
+  private final SafetyQuestions safety;
+  private final long lastErasure;
   private final boolean hasWarnings;
   private final Set<AnswerKey> warned;
   private final RestrictedWords unsafeElsewhere;
@@ -64,6 +73,14 @@ final class CaseTopics {
   CaseTopics(CaseView view, RestrictedWords unsafeElsewhere) {
     this.view = view;
     this.unsafeElsewhere = unsafeElsewhere;
+    this.safety = new SafetyQuestions(view.frameworks().versions());
+    this.lastErasure =
+        view.history().stream()
+            .filter(entry -> entry.event() instanceof ErasureEvent)
+            .mapToLong(JournalEntry::sequence)
+            .max()
+            .orElse(0);
+
     WarnedAddresses addresses =
         new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
     this.hasWarnings = addresses.hasWarnings();
@@ -187,6 +204,15 @@ final class CaseTopics {
       topics.add(
           Topic.warning(sequence + "-protection", "Decision on a protection", "entry " + sequence));
     }
+    if (original.event() instanceof ReportEvent.ReportSectionSaved saved
+        && safety.hasSection(saved.section())) {
+      long sequence = original.sequence();
+      topics.add(Topic.warning(sequence + "-section", "Section of a report", "entry " + sequence));
+    }
+    // An erased name can no longer be sought, and an erasure does not rename a file.
+    if (original.event().attachedFile().isPresent() && original.sequence() < lastErasure) {
+      topics.add(Topic.unattributed("file-names", "Names of files attached before an erasure"));
+    }
     if (original.event() instanceof ReturnEvent.ReturnRestricted
         || isRestrictedFile(original.sequence())) {
       topics.add(Topic.restricted(original.sequence()));
@@ -238,11 +264,17 @@ final class CaseTopics {
     if (event instanceof ReportEvent.ReportSectionSaved) {
       return ReportEvent.ReportSectionSaved.questionOf(field.id())
           .flatMap(view.framework()::field)
-          .flatMap(question -> QuestionTopics.of(question, Optional.empty(), false, where));
+          .flatMap(question -> ofQuestion(entry, question, Optional.empty(), false));
     }
-    if (isPrivateReason(event)) {
+    if (event instanceof AccessEvent) {
       return Optional.of(
           Topic.unattributed("access-reasons", "Reasons about conflicts of interest and access"));
+    }
+    if (UNIT_ONLY.contains(EventTraits.of(event).audience())
+        && !(event instanceof ProtectionEvent)) {
+      return Optional.of(
+          Topic.unattributed(
+              "private-reasons", "Reasons for erasures, legal holds and sharing words"));
     }
     if (event.attachedFile().isPresent() || !policyQuestions.contains(field.id())) {
       return Optional.empty();
@@ -264,13 +296,11 @@ final class CaseTopics {
     return ofQuestion(entry, field, subject, atReferral);
   }
 
-  /** They are about a professional, and even the case's readers do not see them. */
-  private static boolean isPrivateReason(JournalEvent event) {
-    return event instanceof AccessEvent;
-  }
-
   private Optional<Topic> ofQuestion(
       JournalEntry entry, Field field, Optional<RecordedPerson> subject, boolean atReferral) {
+    if (safety.hasQuestion(field.id())) {
+      return Optional.of(QuestionTopics.safety(field, "entry " + entry.sequence()));
+    }
     return subject
         .filter(person -> field.meaning().locatesSubject())
         .flatMap(person -> whereabouts(entry, field, person))

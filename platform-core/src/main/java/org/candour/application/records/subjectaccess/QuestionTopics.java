@@ -63,8 +63,7 @@ final class QuestionTopics {
       Field question, Optional<RecordedPerson> subject, boolean atReferral, String where) {
     Meaning meaning = meaningOf(question);
     if (meaning == Meaning.PRESENT_SAFETY) {
-      return Optional.of(
-          Topic.warning(where.replace(' ', '-') + "-" + question.id(), question.label(), where));
+      return Optional.of(safety(question, where));
     }
     boolean ofUnknownSubject = subject.isEmpty() && meaning.needsFact() && !meaning.isShared();
     if (ofUnknownSubject
@@ -74,6 +73,11 @@ final class QuestionTopics {
       return Optional.of(Topic.unattributed(question.id(), question.label()));
     }
     return subject.map(RecordedPerson::topic);
+  }
+
+  /** Returns the topic of an answer about how people are being kept safe. */
+  static Topic safety(Field question, String where) {
+    return Topic.warning(where.replace(' ', '-') + "-" + question.id(), question.label(), where);
   }
 
   private static boolean listsPeople(Field question) {

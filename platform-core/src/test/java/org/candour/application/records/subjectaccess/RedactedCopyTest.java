@@ -17,11 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
+import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.SearchScenario;
 import org.candour.application.Siblings;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Families;
+import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
@@ -29,9 +31,11 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
+import org.candour.application.reviews.reports.ReportFixture;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
@@ -408,6 +412,66 @@ class RedactedCopyTest {
             new ErasureCommand.EraseItems(Set.of(number), "She asked."),
             CommandOptions.now()));
     assertThat(dean.copy()).contains("01632 960 100").doesNotContain("7700");
+  }
+
+  @Test
+  void does_not_gain_an_erased_name_from_the_reason_or_a_file(TestStore db) throws IOException {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = family(at);
+    Request dean = request(family, "Dean Hartwell");
+    family.execute(Commands.addRelative("Wilma Crake", "sister"));
+    long added =
+        family.view().history().stream()
+            .filter(entry -> entry.event().textOf("name").equals("Wilma Crake"))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    var inCase = new AttachmentTarget.InCase(at.reference());
+    at.attach(inCase, "Statement of Wilma Crake.txt", "Seen.");
+    assertThat(dean.copy()).contains("Statement of").doesNotContain("Crake");
+
+    family.execute(
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(added, "name")), "Wilma Crake is afraid."));
+    at.attach(inCase, "Timetable.txt", "Monday.");
+
+    assertThat(dean.full(at)).contains("is afraid", "Statement of Wilma Crake");
+    assertThat(dean.copy()).doesNotContain("Crake", "afraid").contains("Timetable.txt");
+  }
+
+  @Test
+  void leaves_out_a_report_section_about_safety_and_what_it_is_drafted_from(TestStore db) {
+    var at =
+        new ReportFixture(
+            DecidedCase.on(db),
+            ReportFixture.policy(
+                PathwayFixtures.withSafetyInReferral(), List.of("summary", "action")));
+    String reference = at.decided().reference();
+    var action =
+        new ProgressCommand.DoStep(
+            ReportFixture.REVIEW,
+            "act",
+            Optional.empty(),
+            Optional.empty(),
+            Map.of("action", text("Change the locks on Monday.")));
+    done(
+        at.casework().cases().execute(at.user("manager"), reference, action, CommandOptions.now()));
+    done(at.save("manager", "facts", "They go to their aunt in Telford.", 0));
+    done(at.save("manager", "analysis", "Nothing was shared. Change the locks on Monday.", 0));
+    var request =
+        new Request(
+            at.casework(),
+            at.user("manager"),
+            reference,
+            new PersonQuery(List.of("Dean Hartwell"), Optional.empty()));
+
+    assertThat(request.copy()).doesNotContain("Telford", "locks").contains("Nothing was shared.");
+    Map<String, InclusionReason> everything =
+        request.leftOut().stream()
+            .collect(
+                Collectors.toMap(BundlePreview.LeftOut::id, any -> InclusionReason.values()[0]));
+    assertThat(request.copy(request.selection(Optional.empty(), everything)))
+        .contains("Telford", "locks");
   }
 
   @Test

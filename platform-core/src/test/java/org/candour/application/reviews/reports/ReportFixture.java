@@ -130,7 +130,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
                 Optional::empty));
   }
 
-  Outcome<ReportView> save(String person, String section, String text, long revision) {
+  public Outcome<ReportView> save(String person, String section, String text, long revision) {
     return execute(
         person,
         new ReportCommand.SaveReportSection(

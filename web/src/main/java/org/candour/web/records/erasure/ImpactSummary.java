@@ -67,7 +67,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
       case UPLOADED ->
           kept.add(
               copy.label()
-                  + ". It may contain the name. To erase it too, select it under “Erase stored data”.");
+                  + ". It may contain the name, and its file name will not change. To erase it too, select it under “Erase stored data”.");
     }
   }
 
