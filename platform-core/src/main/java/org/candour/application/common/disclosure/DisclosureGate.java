@@ -13,6 +13,7 @@ import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.ReadableProtections;
 import org.candour.application.common.request.SavedTexts;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
@@ -79,13 +80,15 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
             (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
                 .search(passage.text(), passage.scope());
         if (!announced && matches.restricted()) {
-          throw RollbackException.refused(
-              new RestrictedTextRefusal(context.request())
-                  .of(Reason.Kind.INPUT, passage.field(), "This", passage.text(), passage.scope()));
+          throw restricted(passage);
         }
         matches.closed().keySet().forEach(caseId -> refer(entry, caseId));
         List<Hit> hits = texts.unconfirmed(passage, matches.shown());
         if (!hits.isEmpty()) {
+          if (row.isPresent() && entry.event().attachedFile().isEmpty()) {
+            refuseIfWithheld(row.get(), passage);
+          }
+
           shown.put(passage, hits);
         }
       }
@@ -103,6 +106,27 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
     return Stream.concat(
             checked.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
         .toList();
+  }
+
+  /**
+   * The street of a hidden address is withheld whatever reason is given, so none is asked for. A
+   * released client can still give one.
+   */
+  private void refuseIfWithheld(CaseRow row, SharedPassage passage) {
+    if (context.options().strictness().includes(Strictness.FULL)
+        && !new ReadableProtections(context.request(), context.person())
+            .in(row.id())
+            .onlyAddresses()
+            .in(passage.text())
+            .isEmpty()) {
+      throw restricted(passage);
+    }
+  }
+
+  private RollbackException restricted(SharedPassage passage) {
+    return RollbackException.refused(
+        new RestrictedTextRefusal(context.request())
+            .of(Reason.Kind.INPUT, passage.field(), "This", passage.text(), passage.scope()));
   }
 
   /** Whether text in a field of a new entry would be refused, or need a reason to be shared. */

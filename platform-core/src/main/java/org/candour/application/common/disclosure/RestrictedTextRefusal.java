@@ -9,6 +9,7 @@ import org.candour.application.common.request.ReadableProtections;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.protections.RestrictedWords;
 
 /**
@@ -30,8 +31,12 @@ public record RestrictedTextRefusal(RequestContext request) {
       RestrictedWords words = readable.in(row.id());
       List<Hit> sentences = indexed.quotationsOf(words.withoutAddresses());
       hits.addAll(sentences);
-      hits.addAll(indexed.quotationsOf(words.onlyAddresses().distinctive()));
-      if (!sentences.isEmpty() && request.caller().inBusinessUnit()) {
+      List<Hit> places = Hit.withoutOverlaps(indexed.quotationsOf(words.onlyAddresses()));
+      hits.addAll(places);
+      boolean onlyStreets =
+          indexed.quotationsOf(words.onlyAddresses().distinctive()).isEmpty()
+              && places.stream().anyMatch(place -> PlacePhrases.isStreet(place.in(text)));
+      if ((!sentences.isEmpty() || onlyStreets) && request.caller().inBusinessUnit()) {
         allowableIn = Optional.of(row.reference());
       }
     }

@@ -10,10 +10,12 @@ import java.util.Optional;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.RestrictableReturn;
+import org.candour.application.cases.family.Families;
 import org.candour.application.cases.protections.ProtectionsView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProtectionCommand;
 import org.candour.application.reporting.late.LateItem;
@@ -70,6 +72,35 @@ class AllowedPhraseTest {
     allow(ONGOING); // refused, so never saved in this case
     done(withReason(reference, delay));
     assertThat(boardReasons(unrelated)).contains(ONGOING + ".");
+  }
+
+  @Test
+  void or_in_a_hidden_address_is_kept_by_allowing_it_and_not_by_a_reason(TestStore db) {
+    at = ReportFixture.on(db);
+    reference = at.decided().reference();
+    at.onCase(
+        "manager",
+        new FamilyCommand.AddRelative(
+            Families.details(
+                "name=Ros Orlebar;address=9 Bramble Lane, Brierley Hill;hide-address=yes")));
+    String text = "Review how Brierley Hill Health Centre shares records.";
+    CaseCommand action =
+        Commands.agreeAction(
+            text, "police", LondonTime.dayOf(at.decided().at().now()).plusDays(30));
+
+    Outcome<?> refused = withReason(reference, action);
+    assertThat(refused).isInstanceOf(Outcome.Refused.class);
+    assertThat(((Outcome.Refused<?>) refused).reasons())
+        .singleElement()
+        .satisfies(
+            reason -> {
+              assertThat(reason.message()).contains("“Brierley Hill”");
+              assertThat(reason.allowableIn()).contains(reference);
+            });
+
+    allow("Brierley Hill");
+    done(withReason(reference, action));
+    assertThat(List.copyOf(at.caseView().withoutRestricted().history()).toString()).contains(text);
   }
 
   private Outcome<?> withReason(String in, CaseCommand command) {
