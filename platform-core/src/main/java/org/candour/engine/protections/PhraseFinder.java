@@ -85,10 +85,17 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
                         .mapToLong(quoted -> since(quoted, recordedAt))
                         .min()
                         .orElse(0),
-                    SENTENCES.contains(key.type()) || PlacePhrases.isStreet(phrase),
+                    canAllow(phrase),
                     false)));
     allowed.forEach(phrase -> phrases.add(new WithheldPhrase(phrase, List.of(), 0, false, true)));
     return phrases;
+  }
+
+  private boolean canAllow(String phrase) {
+    ProtectionKey.Type type = protection.key().type();
+    return type == ProtectionKey.Type.RESTRICTED_ANSWER
+        || PlacePhrases.isStreet(phrase)
+        || (type == ProtectionKey.Type.QUOTATION && !RestrictedWords.isPlace(phrase));
   }
 
   /** An address is not a repeat of itself, and nor is a decision about it. */

@@ -2,6 +2,7 @@ package org.candour.engine.protections;
 
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Verdict;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.family.FamilyFields;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -162,14 +164,37 @@ public final class RestrictedContent {
     return sentences;
   }
 
+  /** Returns the past and present addresses that a person has hidden here, by their protection. */
+  public Map<ProtectionKey, RestrictedWords> ownAddressesByProtection() {
+    Map<AnswerKey, Set<ProtectionKey>> protections = WarnedAddresses.protectionsIn(source);
+    Map<ProtectionKey, RestrictedWords> addresses = new LinkedHashMap<>();
+    protections.values().stream()
+        .flatMap(Set::stream)
+        .distinct()
+        .filter(key -> key.type() == ProtectionKey.Type.ADDRESS)
+        .filter(key -> new PersonMarks(source, key.id()).isOriginal(FamilyFields.HIDE_ADDRESS))
+        .sorted(Comparator.comparing(ProtectionKey::id))
+        .forEach(
+            key ->
+                addresses.put(
+                    key,
+                    quoted()
+                        .words(
+                            answer -> protections.getOrDefault(answer, Set.of()).contains(key))));
+    return addresses;
+  }
+
   /**
-   * Returns where this case repeats the sentences of a related case's restricted answer, other than
-   * in another agency's return.
+   * Returns where this case repeats a related case's hidden address, or its restricted answer other
+   * than in another agency's return.
    */
-  public List<QuotedWords> repeatsOf(RestrictedWords sentences, ProtectionKey answer) {
-    return sentences.isEmpty()
-        ? List.of()
-        : quoted().repeatsOf(sentences, answer.restrictingAgency());
+  public List<QuotedWords> repeatsOf(RestrictedWords words, ProtectionKey protection) {
+    if (words.isEmpty()) {
+      return List.of();
+    }
+    return protection.type() == ProtectionKey.Type.ADDRESS
+        ? quoted().repeatsOfAddress(words)
+        : quoted().repeatsOf(words, protection.restrictingAgency());
   }
 
   /** An agency keeps the use of a file that it sent itself. */
@@ -233,6 +258,19 @@ public final class RestrictedContent {
             found ->
                 question.isAbout(new ReviewStepKey(found.review(), found.step()), found.agency()))
         .findFirst();
+  }
+
+  /** Whether a new restriction leaves out anything that the one it replaces covers. */
+  public static boolean isNarrowedBy(ReturnEvent.ReturnRestricted next, Journal journal) {
+    return latest(journal).stream()
+        .filter(
+            earlier ->
+                ReviewStepKey.from(earlier).equals(ReviewStepKey.from(next))
+                    && earlier.agency().equals(next.agency()))
+        .anyMatch(
+            earlier ->
+                !next.questions().containsAll(earlier.questions())
+                    || !next.files().containsAll(earlier.files()));
   }
 
   static Collection<ReturnEvent.ReturnRestricted> latest(List<JournalEntry> journal) {
@@ -410,10 +448,19 @@ public final class RestrictedContent {
         : quoted().all().stream()
             .filter(
                 quoted ->
-                    covers(quoted.source())
+                    (covers(quoted.source()) && !isTypedByReader(quoted))
                         || (addresses.contains(quoted.source())
                             && hidesAddressesIn.orElseThrow().test(quoted.answer().place())))
             .toList();
+  }
+
+  /**
+   * Withholding another case's address from those who typed it would tell them that it is hidden.
+   */
+  private boolean isTypedByReader(QuotedWords quoted) {
+    return quoted.source().equals(ELSEWHERE)
+        && hidesAddressesIn.filter(hidden -> !hidden.test(quoted.answer().place())).isPresent()
+        && quoted().quotesAddress(quoted);
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each quotation. */

@@ -218,9 +218,16 @@ final class RestrictedQuotations {
                 quoted.source(),
                 addresses.contains(quoted.source())
                     ? byAddress.computeIfAbsent(words, RestrictedWords::ofAddress)
-                    : RestrictedWords.of(words, List.of())));
+                    : exactly(words, quotesAddress(quoted, text))));
       }
     }
+  }
+
+  /** A house from another record stands only for itself, since its street may be allowed there. */
+  private static RestrictedWords exactly(String words, boolean isPlace) {
+    return isPlace
+        ? RestrictedWords.ofAddress(words).only(RestrictedWords.normalise(words)::equals)
+        : RestrictedWords.of(words, List.of());
   }
 
   private boolean isAddress(AnswerKey answer) {
@@ -318,6 +325,14 @@ final class RestrictedQuotations {
         .toList();
   }
 
+  /** An address is withheld whoever gives it. */
+  List<QuotedWords> repeatsOfAddress(RestrictedWords address) {
+    return texts.stream()
+        .filter(text -> !isAddress(text.answer()))
+        .flatMap(text -> text.quoting(address))
+        .toList();
+  }
+
   List<QuotedWords> all() {
     return List.copyOf(quotations);
   }
@@ -384,8 +399,12 @@ final class RestrictedQuotations {
         byIsAddress.getOrDefault(true, List.of()));
   }
 
+  boolean quotesAddress(QuotedWords quoted) {
+    return texts.stream().anyMatch(text -> text.holds(quoted) && quotesAddress(quoted, text));
+  }
+
   /**
-   * A sent report does not record which kind it quotes from another record, so the words decide: a
+   * A quotation does not record which kind it takes from another record, so the words decide: a
    * place, or a word or two that closely follow one, such as its town.
    */
   private boolean quotesAddress(QuotedWords quoted, AnswerText text) {

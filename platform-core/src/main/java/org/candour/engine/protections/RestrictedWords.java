@@ -119,7 +119,7 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
     return entries.stream().anyMatch(entry -> !AnswerText.in(entry).isEmpty());
   }
 
-  /** Returns a quick test of whether these entries hold any sentence of a set. */
+  /** Returns a quick test of whether these entries hold any sentence or place of a set. */
   public static Predicate<RestrictedWords> repeatedIn(List<JournalEntry> entries) {
     WordIndex index =
         new WordIndex(
@@ -130,7 +130,8 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
                         .collect(Collectors.joining("\n")))
                 .text());
     return sought ->
-        sought.sentences.stream().anyMatch(each -> !index.findPhrase(words(each)).isEmpty());
+        Stream.concat(sought.sentences.stream(), sought.places.stream())
+            .anyMatch(each -> !index.findPhrase(words(each)).isEmpty());
   }
 
   /** Returns the texts of some answers of an entry. */
@@ -154,6 +155,12 @@ public record RestrictedWords(Set<String> sentences, Set<String> places, Set<Str
         sentences.stream().filter(wanted).collect(Collectors.toSet()),
         places.stream().filter(wanted).collect(Collectors.toSet()),
         localities);
+  }
+
+  /** Returns those that are not in a text. */
+  public RestrictedWords notIn(String text) {
+    WordIndex index = new WordIndex(new ApparentText(text).text());
+    return only(phrase -> index.findPhrase(words(phrase)).isEmpty());
   }
 
   public RestrictedWords onlyAddresses() {

@@ -35,12 +35,14 @@ import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Records where a case repeats a sentence that is restricted in a linked case, or in one that a
- * conflict of interest would carry over to. The copy stays until a person lifts it.
+ * Records where a case repeats a sentence that is restricted, or an address that is hidden, in a
+ * linked case, or in one that a conflict of interest would carry over to. The copy stays until a
+ * person lifts it.
  */
 record RestrictionCarrier(ReferralSource in) {
   /** The events, besides case details, that can change who is in a case. */
@@ -70,9 +72,10 @@ record RestrictionCarrier(ReferralSource in) {
 
   private static Map<Source, RestrictedWords> originals(String caseId, Journal journal) {
     Map<Source, RestrictedWords> originals = new LinkedHashMap<>();
-    RestrictedContent.in(journal)
-        .ownSentencesByProtection()
-        .forEach((key, sentences) -> originals.put(Source.inCase(caseId, key), sentences));
+    RestrictedContent content = RestrictedContent.in(journal);
+    Stream.of(content.ownSentencesByProtection(), content.ownAddressesByProtection())
+        .forEach(
+            own -> own.forEach((key, words) -> originals.put(Source.inCase(caseId, key), words)));
     return originals;
   }
 
@@ -102,11 +105,12 @@ record RestrictionCarrier(ReferralSource in) {
 
   /** Returns the other cases in which an agency has ever restricted something. */
   List<CaseRow> restricting(String caseId) {
-    return in
-        .tx()
-        .repository(DisclosureRepository.class)
-        .marked(in.partnership(), CaseAccessProjection.RESTRICTED)
-        .stream()
+    return marked(CaseAccessProjection.RESTRICTED, caseId);
+  }
+
+  private List<CaseRow> marked(String code, String caseId) {
+
+    return in.tx().repository(DisclosureRepository.class).marked(in.partnership(), code).stream()
         .filter(source -> !source.id().equals(caseId))
         .toList();
   }
@@ -118,12 +122,18 @@ record RestrictionCarrier(ReferralSource in) {
         : ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event));
   }
 
-  /** Few cases have a restriction, and only one that these entries repeat is loaded. */
+  /**
+   * Few cases have a restriction or a warning, and only one that these entries repeat is loaded.
+   */
   private boolean takeFromRelated(String caseId, List<JournalEntry> entries) {
     if (!RestrictedWords.hasText(entries)) {
       return false;
     }
-    List<CaseRow> sources = restricting(caseId);
+    List<CaseRow> sources =
+        Stream.concat(
+                restricting(caseId).stream(), marked(CaseAccessProjection.WARNED, caseId).stream())
+            .distinct()
+            .toList();
     if (sources.isEmpty()) {
       return false;
     }
@@ -157,10 +167,15 @@ record RestrictionCarrier(ReferralSource in) {
     for (Map.Entry<Source, RestrictedWords> original : originals.entrySet()) {
       Source source = original.getKey();
       Journal journal = copies.journalOf(caseId);
-      RestrictedWords sentences =
-          isNew.test(source)
-              ? original.getValue()
-              : notRevealed(original.getValue(), source, journal);
+      boolean isAddress = source.protection().type() == ProtectionKey.Type.ADDRESS;
+      if (isAddress
+          && !isNew.test(source)
+          && UnsafeAddressCarrier.wasLiftedForPerson(source, journal)) {
+        continue;
+      }
+      RestrictedWords words =
+          isAddress ? notRecorded(original.getValue(), journal) : original.getValue();
+      RestrictedWords sentences = isNew.test(source) ? words : notRevealed(words, source, journal);
       Set<QuotedWords> repeats =
           new LinkedHashSet<>(
               RestrictedContent.in(journal).repeatsOf(sentences, source.protection()));
@@ -185,6 +200,13 @@ record RestrictionCarrier(ReferralSource in) {
       added |= copies.append(caseId, events);
     }
     return added;
+  }
+
+  /** An address that the case gives as someone's is left to {@link UnsafeAddressCarrier}. */
+  private RestrictedWords notRecorded(RestrictedWords address, Journal journal) {
+    return address.notIn(
+        String.join(
+            "\n", new WarnedAddresses(journal, in.data().history().meanings()).typed().values()));
   }
 
   /** Leaves out each sentence whose copy a person has lifted or allowed in this case. */

@@ -125,7 +125,9 @@ record UnsafeAddressCarrier(ReferralSource in) {
               .filter(house -> PlacePhrases.isSameHouse(house.address(), address))
               .filter(house -> !released || house.own() || isNew.test(house))
               .filter(
-                  house -> isNew.test(house) || !(wasLifted || wasLiftedForPerson(house, journal)))
+                  house ->
+                      isNew.test(house)
+                          || !(wasLifted || wasLiftedForPerson(house.source(), journal)))
               .map(
                   house ->
                       new ProtectionCarried(
@@ -173,9 +175,9 @@ record UnsafeAddressCarrier(ReferralSource in) {
   }
 
   /** A source whose copy was lifted from a person must not come back as a copy of their house. */
-  private static boolean wasLiftedForPerson(House house, Journal journal) {
+  static boolean wasLiftedForPerson(Source source, Journal journal) {
     return ProtectionHistory.of(journal).copies().stream()
-        .filter(copy -> copy.source().equals(house.source()))
+        .filter(copy -> copy.source().equals(source))
         .map(ProtectionCarried::protection)
         .filter(key -> key.type() == ProtectionKey.Type.ADDRESS)
         .anyMatch(key -> new PersonMarks(journal, key.id()).wasLifted(HIDE));

@@ -51,6 +51,11 @@ public record ReadableProtections(RequestContext request, PersonId person) {
     return RestrictedWords.union(
         Stream.of(
             all.withoutAddresses().only(seen::contains),
-            readsAddresses ? all.onlyAddresses() : RestrictedWords.NONE));
+            loaded.caseFile().authorityAt(request.now()).partnershipWidePost(person).isPresent()
+                ? all.onlyAddresses()
+                : RestrictedWords.NONE,
+            readsAddresses
+                ? content.except(any -> true).words().onlyAddresses()
+                : RestrictedWords.NONE));
   }
 }

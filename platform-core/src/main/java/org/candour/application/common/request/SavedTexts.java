@@ -65,12 +65,15 @@ public final class SavedTexts {
         words -> !words.isEmpty() && texts.stream().anyMatch(each -> !words.in(each).isEmpty());
     ReadableProtections readable = new ReadableProtections(request, request.person());
     return repeated.test(readable.originatingIn(text.caseId()))
-        || request
-            .repository(DisclosureRepository.class)
-            .marked(request.partnership(), CaseAccessProjection.RESTRICTED)
-            .stream()
+        || Stream.of(CaseAccessProjection.RESTRICTED, CaseAccessProjection.WARNED)
+            .flatMap(
+                code ->
+                    request
+                        .repository(DisclosureRepository.class)
+                        .marked(request.partnership(), code)
+                        .stream())
             .filter(row -> repeated.test(request.data().cases().identifiersOf(row).restricted()))
-            .anyMatch(row -> repeated.test(readable.originatingIn(row.id()).withoutAddresses()));
+            .anyMatch(row -> repeated.test(readable.originatingIn(row.id())));
   }
 
   /** A hidden address does not quote itself. */
