@@ -1787,7 +1787,9 @@ components:
         matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     RestrictReturn:
       type: object
-      description: Sets which answers and files are restricted, in place of any that were.
+      description: >-
+        Sets which answers and files are restricted, in place of any that were. Only the agency's contacts for the case can
+        leave one out. From version 2027-01-04, the business unit must lift its protection instead.
       required: [do]
       additionalProperties: false
       properties:

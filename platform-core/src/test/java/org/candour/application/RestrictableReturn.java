@@ -25,6 +25,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.Strictness;
 
 /** The council's return, with intelligence and a chronology that it can restrict. */
 public record RestrictableReturn(PanelFixture at, Framework framework, String reference) {
@@ -94,6 +95,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
     restrict(Set.of(questions), Set.of());
   }
 
+  /** Acts as a released client, which may also lift a restriction without a reason. */
   public void restrict(Set<String> questions, Set<Long> files) {
     done(
         casework()
@@ -103,7 +105,7 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
                 reference,
                 new ReturnChangeCommand.RestrictReturn(
                     "review-1", "returns", "council", questions, files),
-                CommandOptions.now()));
+                CommandOptions.now().with(Strictness.RELEASE_1_2)));
   }
 
   /** Lets a person read the case who takes no decision in it. */

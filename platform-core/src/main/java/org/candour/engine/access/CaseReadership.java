@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import java.util.Collections;
 import java.util.List;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -32,6 +33,14 @@ public final class CaseReadership implements Readership {
   public boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person) {
     return !OutstandingDeclarations.by(person, caseFile, assessment).isEmpty()
         && new AccessRules(caseFile, assessment).of(person).open();
+  }
+
+  @Override
+  public boolean answersFor(
+      CaseFile caseFile, Assessment assessment, PersonId person, String agency) {
+    AccessRules rules = new AccessRules(caseFile, assessment);
+    return !Collections.disjoint(
+        rules.parties().answeringFor(agency, person), rules.profile(person).parties());
   }
 
   @Override

@@ -66,6 +66,15 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
         .collect(Collectors.toUnmodifiableSet());
   }
 
+  /** Returns the codes in this case by which a person could answer for an agency. */
+  Set<String> answeringFor(String agency, PersonId person) {
+    Set<String> codes = new TreeSet<>(deputiesFor(agency));
+    Set<String> named =
+        Set.of(contact(agency, person), representative(agency, person), agency(agency));
+    all.stream().map(Party::code).filter(named::contains).forEach(codes::add);
+    return codes;
+  }
+
   static String post(String post) {
     return POST + post;
   }

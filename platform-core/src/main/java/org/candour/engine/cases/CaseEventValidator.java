@@ -93,7 +93,7 @@ final class CaseEventValidator {
     } else if (event instanceof AgencyEvent agencyEvent) {
       AgencyEventValidator.validate(agencyEvent, context, result);
     } else if (event instanceof ReturnEvent returnEvent) {
-      new ReturnEventValidator(context, result).validate(returnEvent);
+      new ReturnEventValidator(context, readership, result).validate(returnEvent);
     } else if (event instanceof QuestionEvent question) {
       new QuestionValidator(context, result).validate(question);
     } else if (event instanceof ProgressEvent progressEvent) {

@@ -26,6 +26,9 @@ public interface Readership {
   /** Returns whether a person has access to the case and has yet to make its declarations. */
   boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person);
 
+  /** Whether they are one of an agency's contacts for the case, or stand in until it has one. */
+  boolean answersFor(CaseFile caseFile, Assessment assessment, PersonId person, String agency);
+
   /** Whether they are in the case only as the family's lead contact, and so act for no agency. */
   boolean onlyLeadsContact(CaseFile caseFile, Assessment assessment, PersonId person);
 }

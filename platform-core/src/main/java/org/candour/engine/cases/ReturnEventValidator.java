@@ -22,7 +22,7 @@ import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates uploading or closing a return, restricting parts of it, and its agency's proposals. */
-record ReturnEventValidator(CaseContext context, ValidationResult result) {
+record ReturnEventValidator(CaseContext context, Readership readership, ValidationResult result) {
 
   void validate(ReturnEvent event) {
     Optional<AgencyReturn> found =
@@ -33,6 +33,10 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
     if (event instanceof ReturnEvent.ReturnRestricted restricted
         && (found.isPresent() || !replies(restricted).isEmpty())) {
       validateRestriction(restricted, found);
+      if (RestrictedContent.isNarrowedBy(restricted, context.caseFile().journal())) {
+        validateLifting(restricted.agency());
+      }
+
     } else if (found.isEmpty()) {
       result.addViolation(
           Reason.integrity("agency", "That agency has not been asked for this return."));
@@ -171,6 +175,22 @@ record ReturnEventValidator(CaseContext context, ValidationResult result) {
     if (!files.containsAll(restricted.files())) {
       result.addViolation(
           Reason.input("files", "Select only files that are attached to this return."));
+    }
+  }
+
+  /** The business unit gives its reason in a decision, which {@link ProtectionValidator} checks. */
+  private void validateLifting(String agency) {
+    if (context.isBusinessUnit()) {
+      result.addNewestRequirement(
+          Reason.integrity("questions", "The business unit needs a reason to lift a restriction.")
+              .withRemedy("Go to “Who can see this case”, and select “Lift this protection”."),
+          "The restriction was lifted without a reason.");
+    } else if (!readership.answersFor(
+        context.caseFile(), context.assessment(), context.proposal().by().person(), agency)) {
+      result.addViolation(
+          Reason.authority(
+                  "Only the agency’s contacts for this case or the business unit can lift a restriction.")
+              .withRemedy("Ask one of them."));
     }
   }
 
