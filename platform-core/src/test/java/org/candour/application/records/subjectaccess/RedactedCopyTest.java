@@ -468,8 +468,7 @@ class RedactedCopyTest {
     assertThat(request.copy()).doesNotContain("Telford", "locks").contains("Nothing was shared.");
     Map<String, InclusionReason> everything =
         request.leftOut().stream()
-            .collect(
-                Collectors.toMap(BundlePreview.LeftOut::id, any -> InclusionReason.values()[0]));
+            .collect(Collectors.toMap(BundlePreview.LeftOut::id, any -> InclusionReason.CONSENT));
     assertThat(request.copy(request.selection(Optional.empty(), everything)))
         .contains("Telford", "locks");
   }
