@@ -93,7 +93,14 @@ class ReferralJourneyTest {
     dropped.close();
     assertThat(follow(tab("a").upload("next", Optional.of(new IncomingFile("Map.txt", dropped)))))
         .contains("There is a problem", "1 file uploaded");
-    post("details", "subject-address", "The Refuge", "subject-do-not-contact", "yes");
+    post(
+        "people-0",
+        "fact-child-name",
+        "Nia Alder",
+        "subject-address",
+        "The Refuge",
+        "subject-do-not-contact",
+        "yes");
     post(
         "relative-1",
         "relative-1-name",

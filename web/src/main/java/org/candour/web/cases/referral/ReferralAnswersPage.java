@@ -228,12 +228,18 @@ public record ReferralAnswersPage(
             notes(
                 outline,
                 step,
-                Set.of(FamilyFields.NAME, FamilyFields.BORN, ReferralPersonForm.HARM)));
+                Set.of(
+                    FamilyFields.NAME,
+                    FamilyFields.BORN,
+                    ReferralPersonForm.HARM,
+                    FamilyFields.RELATIONSHIP,
+                    FamilyFields.RELATED_TO)));
     notes.add(0, answers.getOrDefault(ReferralPersonForm.HARM, ""));
     return new Line(
         "",
         joined(
             answers.getOrDefault(FamilyFields.NAME, "Name not known"),
+            outline.person(step.number()).relationship().orElse(""),
             answers.getOrDefault(FamilyFields.BORN, "")),
         notes);
   }

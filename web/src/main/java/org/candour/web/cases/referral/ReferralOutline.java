@@ -47,7 +47,7 @@ final class ReferralOutline {
     if (typed.family().isPresent()) {
       subjects().forEach(subject -> add(ReferralStep.of(Kind.PEOPLE, subject.number())));
       add(ReferralStep.FAMILY);
-      subjects().forEach(subject -> add(ReferralStep.of(Kind.DETAILS, subject.number())));
+      add(ReferralStep.of(Kind.DETAILS, 0));
       relatives().forEach(relative -> add(ReferralStep.of(Kind.RELATIVE, relative.number())));
     }
     subjects().forEach(subject -> add(ReferralStep.of(Kind.HAPPENED, subject.number())));

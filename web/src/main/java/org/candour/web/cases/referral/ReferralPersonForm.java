@@ -58,6 +58,8 @@ record ReferralPersonForm(ReferralForm form, int number) {
               new Option(HARMED, "Seriously harmed"),
               new Option("neither", "Neither")));
 
+  private static final Field RELATIONSHIP = ReferralFamilyForm.detail(FamilyFields.RELATIONSHIP);
+
   private static final Field UNSAFE =
       QuestionControls.question(
               FamilyFields.DO_NOT_CONTACT,
@@ -96,7 +98,11 @@ record ReferralPersonForm(ReferralForm form, int number) {
 
   /** Returns their name, and whose relative they are. */
   String description() {
-    return name() + links().relationship(number).map(", "::concat).orElse("");
+    return name() + relationship().map(", "::concat).orElse("");
+  }
+
+  Optional<String> relationship() {
+    return links().relationship(number);
   }
 
   private List<Field> facts() {
@@ -300,11 +306,16 @@ record ReferralPersonForm(ReferralForm form, int number) {
       controls.add(detail(FamilyFields.DIED_ON));
     }
     controls.sort(Comparator.comparing(control -> MAIN.indexOf(control.role())));
-    if (number > 0 && exists() && data().text(prefix() + FamilyFields.NAME).isEmpty()) {
-      controls.addAll(1, relationship());
-    }
     if (number > 0) {
+      controls.addAll(
+          1,
+          linkControls(
+              RELATIONSHIP.withHint(
+                  "What this person is to the other you are referring, such as their sister. Leave blank if you do not know")));
       controls.add(detail(FamilyFields.HOUSEHOLD));
+      home().forEach(controls::add);
+    } else {
+      aboutFirst().filter(ReferralPersonForm::isHome).forEach(controls::add);
     }
     return controls.stream().map(ReferralControl::unmarked).toList();
   }
@@ -325,7 +336,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
         errors -> form.question(asked, asked.field(), errors));
   }
 
-  private List<ReferralControl> relationship() {
+  private List<ReferralControl> linkControls(Field question) {
     List<Option> subjects = links().choices(number);
     FormData shown =
         subjects.size() == 1 && data().text(ReferralLinks.control(number)).isEmpty()
@@ -339,14 +350,15 @@ record ReferralPersonForm(ReferralForm form, int number) {
                 false,
                 shown)
             .unmarked(),
-        detail(FamilyFields.RELATIONSHIP));
+        detail(question));
   }
 
-  /** Returns a subject's address and other details. */
+  /** Returns the first subject's optional details, which have a page of their own. */
   List<ReferralControl> details() {
-    if (number > 0) {
-      return Stream.concat(relationship().stream(), home()).toList();
-    }
+    return number > 0 ? List.of() : aboutFirst().filter(control -> !isHome(control)).toList();
+  }
+
+  private Stream<ReferralControl> aboutFirst() {
     return Stream.of(
             factControls().filter(ReferralPersonForm::isDetail),
             FamilyFields.ofSubject(form.framework()).stream()
@@ -361,13 +373,11 @@ record ReferralPersonForm(ReferralForm form, int number) {
                 .map(this::detail),
             Stream.of(detail(UNSAFE)))
         .flatMap(Function.identity())
-        .map(ReferralControl::unmarked)
-        .sorted(
-            Comparator.comparing(
-                control ->
-                    !Set.of(FamilyFields.ADDRESS, FamilyFields.DO_NOT_CONTACT)
-                        .contains(control.role())))
-        .toList();
+        .map(ReferralControl::unmarked);
+  }
+
+  private static boolean isHome(ReferralControl control) {
+    return Set.of(FamilyFields.ADDRESS, FamilyFields.DO_NOT_CONTACT).contains(control.role());
   }
 
   private static boolean isDetail(ReferralControl fact) {
@@ -382,7 +392,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
   List<ReferralControl> asRelative() {
     return Stream.of(
             Stream.of(fullName(prefix(), FamilyFields.NAME).unmarked()),
-            relationship().stream(),
+            linkControls(RELATIONSHIP).stream(),
             Stream.of(
                 detail(FamilyFields.BORN),
                 detail(FamilyFields.UNBORN_FIELD),

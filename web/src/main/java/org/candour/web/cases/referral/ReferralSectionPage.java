@@ -145,7 +145,7 @@ public record ReferralSectionPage(
       return new Line(person.description(), "", "Change", step.slug());
     }
     String button = outline.hasAnswers(step) ? "Change" : "Add";
-    return new Line(person.name(), "Address and other details", button, step.slug());
+    return new Line(person.name(), "Other details", button, step.slug());
   }
 
   private static Input input(

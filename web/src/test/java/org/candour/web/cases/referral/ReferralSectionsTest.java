@@ -129,6 +129,24 @@ class ReferralSectionsTest {
         .doesNotContain("subject-status");
   }
 
+  @Test
+  void asks_for_each_subjects_address_and_their_relationship_on_their_own_page() {
+    ReferralOutline outline =
+        save(blank(fixture("rapid-review")), "people-0", "fact-child-name", "Zofia Varga");
+    assertThat(outline.controls(step("people-0")))
+        .map(ReferralControl::role)
+        .contains("address", "do-not-contact");
+    assertThat(html(outline, "people-1"))
+        .contains("name=\"relative-1-relationship\"", "name=\"relative-1-address\"");
+    assertThat(save(outline, "people-1", "relative-1-related-to", "0").subjects()).hasSize(1);
+
+    String[] baby = {"relative-1-name", "Baby Varga", "relative-1-related-to", "0"};
+    ReferralOutline blank = save(outline, "people-1", baby);
+    assertThat(html(blank, "check")).doesNotContain("Whose relative", "Zofia Varga’s");
+    assertThat(html(blank.with(blank.data().with("relative-1-relationship", "sibling")), "check"))
+        .containsOnlyOnce("Zofia Varga’s sibling");
+  }
+
   private static ReferralOutline twoResidents() {
     ReferralOutline outline =
         save(
