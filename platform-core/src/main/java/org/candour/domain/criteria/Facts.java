@@ -86,6 +86,13 @@ public record Facts(
     return new Facts(all, others, meanings);
   }
 
+  /** Returns a copy in which every answered fact with a meaning has this value. */
+  public Facts replacing(Meaning meaning, Value value) {
+    Map<String, Value> all = new HashMap<>(values);
+    idsOf(meaning).forEach(id -> all.put(id, value));
+    return new Facts(all, others, meanings);
+  }
+
   /** Returns a fact's unwrapped value, or "not known" if it has not been answered. */
   public Value of(String fact) {
     Value value = values.get(fact);

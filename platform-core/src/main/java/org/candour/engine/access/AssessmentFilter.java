@@ -33,6 +33,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.Result;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.family.Family;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -129,8 +130,8 @@ record AssessmentFilter(
                     ? values
                     : new FamilyForAgency(caseFile, reader).limitAddress(values));
     Map<String, Map<String, Value>> others = new LinkedHashMap<>();
-    assessment
-        .facts()
+    Family.of(caseFile.journal(), assessment.knownAt())
+        .withoutDueDates(assessment.facts())
         .others()
         .forEach(
             (member, own) -> others.put(member, limit(own, needed, meanings.forFurtherSubject())));

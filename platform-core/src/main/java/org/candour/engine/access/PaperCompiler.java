@@ -19,6 +19,7 @@ import org.candour.domain.pathway.Paper;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.Relatives;
 import org.candour.engine.family.SeenSubjects;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferral;
@@ -100,7 +101,7 @@ public record PaperCompiler(
         .filter(member -> !member.details().isEmpty())
         .map(
             member ->
-                family.nameWithRelationship(member)
+                family.nameWithRelationship(member, Relatives::namingEveryTie)
                     + (member.hasDied() ? ", who has died" : "")
                     + (member.doNotContact() ? ". Do not contact" : ""))
         .collect(Collectors.joining("\n"));

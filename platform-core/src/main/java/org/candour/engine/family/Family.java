@@ -4,11 +4,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
@@ -318,8 +321,37 @@ public record Family(
                 born ->
                     namesakes.stream().filter(other -> other.born().equals(person.born())).count()
                         == 1)
-            .map(born -> " (born " + born.displayText() + ")")
+            .flatMap(born -> person.birth())
+            .map(birth -> " (" + birth + ")")
             .orElse(" (" + (namesakes.indexOf(person) + 1) + ")");
+  }
+
+  /** Returns text such as "Ann Reed, born 2 May 2019; Baby Reed, due 4 June 2026". */
+  public String describeSubjects() {
+    return subjects().stream()
+        .filter(member -> !member.identity().names().isEmpty())
+        .map(
+            member ->
+                String.join(", ", member.identity().names())
+                    + member.birth().map(", "::concat).orElse(""))
+        .collect(Collectors.joining("; "));
+  }
+
+  /**
+   * Returns facts without the due dates of further subjects. The rules read them as dates of birth,
+   * and so would anyone who is given the facts without the family.
+   */
+  public Facts withoutDueDates(Facts facts) {
+    Map<String, Map<String, Value>> others = new LinkedHashMap<>(facts.others());
+    others.replaceAll(
+        (id, own) ->
+            member(id).filter(FamilyMember::isUnborn).isPresent()
+                ? facts
+                    .ofFurtherSubject(own)
+                    .replacing(Meaning.SUBJECT_BIRTH, new Value.NotKnown())
+                    .values()
+                : own);
+    return new Facts(facts.values(), others, facts.meanings());
   }
 
   /** Whether a member is the first subject or a further one. */
@@ -389,12 +421,17 @@ public record Family(
 
   /** Returns text such as "Leanne Hartwell (mother)", which tells namesakes apart. */
   public String nameWithRelationship(FamilyMember member) {
+    return nameWithRelationship(member, Relatives::new);
+  }
+
+  /** The same, with a choice of how the ties to several subjects are worded. */
+  public String nameWithRelationship(FamilyMember member, Function<Family, Relatives> ties) {
     if (isAnySubject(member)) {
       return member.name().isPresent() || !member.isSubject()
           ? distinctName(member)
           : "The subject of the review";
     }
-    String relationship = relationshipOf(member);
+    String relationship = relationshipOf(member, ties);
     boolean startsWithName =
         members().stream()
             .flatMap(other -> other.name().stream())
@@ -409,12 +446,15 @@ public record Family(
    * Describes a member, such as "Mother’s partner", or "Son of Walter Finch" if it matters whose.
    */
   public String relationshipOf(FamilyMember member) {
+    return relationshipOf(member, Relatives::new);
+  }
+
+  /** The same, with a choice of how the ties to several subjects are worded. */
+  public String relationshipOf(FamilyMember member, Function<Family, Relatives> ties) {
     if (isAnySubject(member)) {
       return "Subject of review";
     }
-    return hasSeveralSubjects()
-        ? new Relatives(this).describe(member)
-        : relationshipToFirst(member);
+    return hasSeveralSubjects() ? ties.apply(this).describe(member) : relationshipToFirst(member);
   }
 
   /** Describes a member from the first subject's point of view. */

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.Age;
 import org.candour.domain.time.PartialDate;
@@ -92,6 +94,27 @@ public record FamilyMember(String id, Map<String, Value> details, boolean nameEr
   /** Returns the full or partial date of birth, or the due date of an unborn baby. */
   public Optional<Value> born() {
     return Optional.ofNullable(details.get(FamilyFields.BORN));
+  }
+
+  /** Returns text such as "born 2 May 2019", or "due 4 June 2026" for an unborn baby. */
+  public Optional<String> birth() {
+    return born().map(day -> (isUnborn() ? "due " : "born ") + day.displayText());
+  }
+
+  /** Returns what goes under "Date of birth": the date, after "Due" for an unborn baby. */
+  public Optional<String> birthDate(Function<Value, String> format) {
+    return born().map(day -> (isUnborn() ? "Due " : "") + format.apply(day));
+  }
+
+  /** Returns the questions about them, with an unborn baby's date labelled as a due date. */
+  public List<Field> labelled(List<Field> details) {
+    return details.stream()
+        .map(
+            field ->
+                isUnborn() && field.id().equals(FamilyFields.BORN)
+                    ? field.withLabel("Due date")
+                    : field)
+        .toList();
   }
 
   public Optional<Value> diedOn() {

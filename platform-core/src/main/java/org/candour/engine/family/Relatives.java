@@ -29,8 +29,28 @@ public final class Relatives {
 
   private final Map<String, Map<String, Relationship>> kinBySubject = new HashMap<>();
 
+  /** The ties that follow from the record, but for which no one gave a word. */
+  private final Set<Tie> unnamed = new HashSet<>();
+
+  private final boolean namesEveryTie;
+
+  private record Tie(String member, String to) {}
+
   public Relatives(Family family) {
+    this(family, false);
+  }
+
+  /**
+   * For the earlier layouts of papers, which call an unnamed tie "other relative" and must not
+   * change.
+   */
+  public static Relatives namingEveryTie(Family family) {
+    return new Relatives(family, true);
+  }
+
+  private Relatives(Family family, boolean namesEveryTie) {
     this.family = family;
+    this.namesEveryTie = namesEveryTie;
     this.subjects = family.subjects();
     for (FamilyMember member : family.members()) {
       for (FamilyMember.Link link : family.linksOf(member)) {
@@ -45,7 +65,12 @@ public final class Relatives {
         || !family.isAnySubject(member)
         || !family.isAnySubject(other)) {
       recordedFor(other.id()).putIfAbsent(member.id(), relationship);
-      recordedFor(member.id()).putIfAbsent(other.id(), relationship.inverse(other.sex()));
+      Relationship inverse = relationship.inverse(other.sex());
+      if (recordedFor(member.id()).putIfAbsent(other.id(), inverse) == null
+          && inverse.kind() == Relationship.Kind.OTHER
+          && inverse != relationship) {
+        unnamed.add(new Tie(other.id(), member.id()));
+      }
     }
   }
 
@@ -58,8 +83,17 @@ public final class Relatives {
     return Stream.concat(subjects.stream(), family.householdFirst().stream())
         .flatMap(
             member ->
-                relationship(member, subject).map(text -> new Relative(member, text)).stream())
+                relationship(member, subject)
+                    .map(text -> isNamed(member, subject) ? text : "relationship not recorded")
+                    .map(text -> new Relative(member, text))
+                    .stream())
         .toList();
+  }
+
+  private boolean isNamed(FamilyMember member, FamilyMember subject) {
+    return namesEveryTie
+        || !kinOf(subject).containsKey(member.id())
+        || !unnamed.contains(new Tie(member.id(), subject.id()));
   }
 
   /** Whether a person is this to a subject, as recorded or through a brother or sister. */
@@ -91,6 +125,7 @@ public final class Relatives {
     Map<String, List<FamilyMember>> related = new LinkedHashMap<>();
     for (FamilyMember subject : subjects) {
       relationship(member, subject)
+          .filter(text -> isNamed(member, subject))
           .ifPresent(text -> related.computeIfAbsent(text, same -> new ArrayList<>()).add(subject));
     }
     return Optional.of(
@@ -182,9 +217,13 @@ public final class Relatives {
                 }
                 if (isShared(near, far, kin.values())) {
                   kin.put(id, far);
+                  if (unnamed.contains(new Tie(id, next))) {
+                    unnamed.add(new Tie(id, subject));
+                  }
                   waiting.add(id);
                 } else if ((isSubject(next) || isSubject(id)) && areRelatedThrough(near, far)) {
                   kin.put(id, Relationship.OTHER_RELATIVE);
+                  unnamed.add(new Tie(id, subject));
                 }
               });
     }

@@ -74,13 +74,7 @@ public record SeenSubjects(
     return Stream.of(
             subject.firstName().orElse(name),
             name,
-            name
-                + " ("
-                + subject
-                    .born()
-                    .map(day -> "born " + day.displayText())
-                    .orElse("date of birth not known")
-                + ")",
+            name + " (" + subject.birth().orElse("date of birth not known") + ")",
             name + " (" + subject.id() + ")")
         .map(text -> SEPARATOR.matcher(text).replaceAll(""));
   }

@@ -10,6 +10,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 
 /** Describes changes to the family. Titles appear in lists, so they never include a name. */
 final class FamilyEntryFormatter {
@@ -59,7 +60,13 @@ final class FamilyEntryFormatter {
 
   static List<Field> fields(FamilyEvent event, List<JournalEntry> history) {
     boolean aboutDeath = Deaths.isRecordedBy(event) || Deaths.isWithdrawnBy(event);
-    return Family.includingRemoved(history).fieldsOf(event.member()).stream()
+    Family family = Family.includingRemoved(history);
+    FamilyMember described =
+        family
+            .member(event.member())
+            .filter(FamilyMember::isUnborn)
+            .orElseGet(() -> new FamilyMember(event.member(), event.answers()));
+    return described.labelled(family.fieldsOf(event.member())).stream()
         .filter(field -> !(aboutDeath && field.equals(FamilyFields.UNBORN_FIELD)))
         .filter(field -> event.answers().containsKey(field.id()))
         .toList();

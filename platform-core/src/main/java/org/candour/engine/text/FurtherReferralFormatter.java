@@ -6,6 +6,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.ReferredPerson;
 
@@ -34,7 +35,11 @@ final class FurtherReferralFormatter {
   static List<Field> fields(FurtherReferralEvent event, CaseReferral referral) {
     Stream<Field> asked;
     if (event instanceof FurtherReferralEvent.PersonReferred) {
-      asked = FamilyFields.ofRelative(ReferredPerson.options(referral.people().size())).stream();
+      asked =
+          new FamilyMember("", event.answers())
+                  .labelled(
+                      FamilyFields.ofRelative(ReferredPerson.options(referral.people().size())))
+                  .stream();
     } else if (event instanceof FurtherReferralEvent.FactsReferred) {
       asked = referral.framework().facts().values().stream();
     } else {

@@ -127,7 +127,7 @@ final class WorksheetBuilder {
       sections.add(
           Section.of(
               subjects.size() > 1 ? "Case details: " + subject.name() : "Case details",
-              lines(view.framework().facts().values().stream(), subject.facts().values()),
+              lines(view.framework().facts().values().stream(), subject.worded().facts().values()),
               "None recorded."));
     }
 

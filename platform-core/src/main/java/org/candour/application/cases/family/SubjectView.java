@@ -70,7 +70,9 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
   /** Returns each subject's answer. Only those who died have a date of death, known or not. */
   public static String answersTo(Field fact, List<SubjectView> subjects) {
     if (fact.meaning() != Meaning.SUBJECT_DEATH) {
-      return forEach(subjects, own -> fact.displayText(own.of(fact.id())));
+      return forEach(
+          subjects.stream().map(SubjectView::worded).toList(),
+          own -> fact.displayText(own.of(fact.id())));
     }
     String deaths =
         subjects.stream()
@@ -151,7 +153,7 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
     }
     List<String> texts =
         subjects.stream()
-            .map(subject -> fact.displayText(subject.facts().of(fact.id())))
+            .map(subject -> fact.displayText(subject.worded().facts().of(fact.id())))
             .distinct()
             .toList();
     return texts.size() == 1
@@ -215,7 +217,19 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
 
   /** Returns text such as "born 2 May 2019", or "due" for an unborn baby. */
   public Optional<String> birth() {
-    return member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText());
+    return member.birth();
+  }
+
+  /** Returns a copy whose facts are for display only, because a due date is in words. */
+  public SubjectView worded() {
+    return member
+        .birthDate(Value::displayText)
+        .filter(date -> member.isUnborn())
+        .map(
+            due ->
+                new SubjectView(
+                    member, facts.replacing(Meaning.SUBJECT_BIRTH, new Value.Text(due)), name))
+        .orElse(this);
   }
 
   /** Returns their date of birth and harm, such as "Born 2 May 2019. Death, 4 March 2026". */

@@ -129,7 +129,7 @@ public final class FamilyTables {
   }
 
   private static Optional<String> born(FamilyMember member) {
-    return member.born().map(born -> (member.isUnborn() ? "Due " : "") + date(born));
+    return member.birthDate(FamilyTables::date);
   }
 
   private static String inHousehold(FamilyMember member) {

@@ -28,6 +28,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.ReferredPerson;
@@ -175,7 +176,10 @@ public record SentReferral(
       Map<String, Value> details = new HashMap<>(person.details());
       details.keySet().removeIf(id -> !withDetails && !WHO.contains(id));
       List<Given> answers =
-          all(first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names), details);
+          all(
+              new FamilyMember("", person.details())
+                  .labelled(first ? FamilyFields.ofSubject() : FamilyFields.ofRelative(names)),
+              details);
       Map<String, Value> facts = new HashMap<>(first ? own : person.facts().orElse(Map.of()));
       facts.keySet().removeIf(id -> !withDetails && framework.meanings().of(id).locatesSubject());
       answers.addAll(first ? 0 : answers.size(), all(framework.facts().values(), facts));

@@ -92,7 +92,7 @@ record FamilyRows(Family family, List<SubjectView> subjects, boolean complete) {
     return Stream.of(
             member.sex().map(Sex::label),
             member.ethnicity(),
-            member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText()),
+            member.birth(),
             Optional.of("date of birth not recorded")
                 .filter(words -> FamilyTables.isBirthUnrecorded(subject, complete)),
             member.otherNames().map("also known as "::concat))

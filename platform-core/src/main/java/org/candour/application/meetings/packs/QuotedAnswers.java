@@ -196,7 +196,10 @@ final class QuotedAnswers {
     if (!view.assessment().facts().isAnsweredForEach(fact.id())) {
       return quoted;
     }
-    String each = SubjectView.forEach(subjects.all(), own -> fact.displayText(own.of(fact.id())));
+    String each =
+        SubjectView.forEach(
+            subjects.all().stream().map(SubjectView::worded).toList(),
+            own -> fact.displayText(own.of(fact.id())));
     return new Quoted(fact, new Value.Text(each), each, 0, quoted.source());
   }
 

@@ -158,7 +158,7 @@ record RecordLoader(RequestContext request) {
         view.assessment().matter().map(matter -> matter.type().name()).orElse("Case")
             + " "
             + view.reference(),
-        CaseSubject.of(view.assessment().facts()),
+        CaseSubject.of(view.family().withoutDueDates(view.assessment().facts())),
         sections,
         files,
         names,

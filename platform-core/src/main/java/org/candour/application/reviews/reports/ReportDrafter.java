@@ -12,9 +12,11 @@ import org.candour.application.cases.family.Genogram;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.drawing.Drawing;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
@@ -106,7 +108,16 @@ record ReportDrafter(
         || !record.answers().facts().hasSeveralSubjects()) {
       return answer.text();
     }
-    return SubjectView.answerTo(answer.field(), record.family(), record.answers().facts());
+    Field fact = answer.field();
+    Facts facts = record.answers().facts();
+    if (!datesStatements
+        && fact.meaning() == Meaning.SUBJECT_BIRTH
+        && facts.isAnsweredForEach(fact.id())) {
+      // Earlier layouts give a due date bare.
+      return SubjectView.forEach(
+          SubjectView.all(record.family(), facts), own -> fact.displayText(own.of(fact.id())));
+    }
+    return SubjectView.answerTo(fact, record.family(), facts);
   }
 
   /** The case's own dates, such as the incident's, come before those of the review. */
@@ -279,8 +290,10 @@ record ReportDrafter(
 
   /** Reports that were signed in an earlier layout give a due date bare, and must not change. */
   private String birth(FamilyMember subject) {
-    String due = datesStatements && subject.isUnborn() ? "Due " : "";
-    return subject.born().map(day -> due + day.displayText()).orElse(NOT_RECORDED);
+    return (datesStatements
+            ? subject.birthDate(Value::displayText)
+            : subject.born().map(Value::displayText))
+        .orElse(NOT_RECORDED);
   }
 
   private Passage.Table subjects() {
@@ -306,7 +319,11 @@ record ReportDrafter(
   }
 
   private String tiesToOtherSubjects(FamilyMember subject) {
-    return new Relatives(record.family()).tiesOf(subject).map(", "::concat).orElse("");
+    return ties(record.family()).tiesOf(subject).map(", "::concat).orElse("");
+  }
+
+  private Relatives ties(Family family) {
+    return datesStatements ? new Relatives(family) : Relatives.namingEveryTie(family);
   }
 
   /** Addresses and the business unit's notes on relatives are left out. */
@@ -320,11 +337,8 @@ record ReportDrafter(
                 member ->
                     List.of(
                         member.displayName() + (member.hasDied() ? " (died)" : ""),
-                        family.relationshipOf(member),
-                        member
-                            .born()
-                            .map(born -> (member.isUnborn() ? "Due " : "") + born.displayText())
-                            .orElse("Not known"),
+                        family.relationshipOf(member, this::ties),
+                        member.birthDate(Value::displayText).orElse("Not known"),
                         inHousehold(member)))
             .toList());
   }

@@ -98,7 +98,7 @@ record ReportMaterial(
     }
     List<String> texts =
         SubjectView.all(record.family(), record.answers().facts()).stream()
-            .map(subject -> fact.displayText(subject.facts().of(fact.id())))
+            .map(subject -> fact.displayText(subject.worded().facts().of(fact.id())))
             .distinct()
             .toList();
     return texts.size() == 1 ? Optional.of(texts.get(0)) : Optional.empty();

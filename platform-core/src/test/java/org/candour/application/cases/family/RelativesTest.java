@@ -47,6 +47,38 @@ class RelativesTest {
   }
 
   @Test
+  void gives_no_name_to_a_tie_that_no_one_described() {
+    Family family =
+        family(
+            1,
+            "name=Sam Reed",
+            "relationship=mother;related-to=subject;second-relationship=mother;second-related-to=relative-1");
+    Relatives relatives = new Relatives(family);
+
+    assertThat(relatives.tiesOf(family.subject())).isEmpty();
+    assertThat(relatives.of(family.subject()))
+        .map(Relatives.Relative::relationship)
+        .containsExactly("relationship not recorded", "mother");
+    assertThat(Relatives.namingEveryTie(family).tiesOf(family.subject()))
+        .as("as signed earlier")
+        .contains("other relative of Sam Reed");
+    assertThat(relatives.subjectsOf(family.subject())).as("still one family").hasSize(1);
+    assertThat(
+            described(
+                family(
+                    1,
+                    "name=Ann Reed;relationship=mother",
+                    "relationship=son;related-to=relative-1")))
+        .containsExactly("Son of Ann Reed");
+
+    Family grandmother = family(1, "name=Ann Reed;relationship=maternal-grandmother");
+    assertThat(new Relatives(grandmother).tiesOf(grandmother.subject())).isEmpty();
+    Family cousins = family(1, "name=Sam Reed;relationship=other-relative");
+    assertThat(new Relatives(cousins).tiesOf(cousins.subject()))
+        .contains("other relative of Sam Reed");
+  }
+
+  @Test
   void siblings_keep_their_own_fathers() {
     assertThat(
             described(

@@ -111,8 +111,7 @@ public record FamilyMemberView(
 
   /** Says when they were born or are due; empty if that is not known. */
   public static String birth(FamilyMember member) {
-    String verb = member.isUnborn() ? "due " : "born ";
-    return member.born().map(day -> verb + day.displayText()).orElse("");
+    return member.birth().orElse("");
   }
 
   private static String circumstances(FamilyMember member) {

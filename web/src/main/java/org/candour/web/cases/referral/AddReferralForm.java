@@ -44,8 +44,7 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
       return new Person(
           id,
           member,
-          family.nameWithRelationship(member)
-              + member.identity().born().map(", born "::concat).orElse(""),
+          family.nameWithRelationship(member) + member.birth().map(", "::concat).orElse(""),
           inCase);
     }
 

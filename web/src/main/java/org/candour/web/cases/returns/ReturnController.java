@@ -23,7 +23,6 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.work.home.HomeService;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
@@ -311,7 +310,7 @@ public class ReturnController extends AbstractTaskController {
     static NilReturnPage of(
         ReturnView view, Option option, List<FileView> files, UnsentDrafts unsent) {
       return new NilReturnPage(
-          CaseSubject.of(view.inCase().assessment().facts()).displayText(),
+          view.inCase().family().describeSubjects(),
           view.agencyName(),
           view.agencyReturn().nilResponses().stream()
               .map(nil -> new Question.Pick(nil.id(), nil.label(), nil.equals(option)))

@@ -15,7 +15,6 @@ import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
@@ -204,7 +203,7 @@ public record ReturnPage(
     return new Request(
         view.inCase().reference(),
         view.isReturn() ? "" : view.duty().taskName(),
-        CaseSubject.of(view.inCase().assessment().facts()).displayText(),
+        view.inCase().family().describeSubjects(),
         view.isReturn() ? PeopleConcerned.of(view.inCase()).everyone() : List.of(),
         view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed()
             ? List.of()
