@@ -14,7 +14,6 @@ import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
@@ -149,7 +148,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   /** Without a report, the letter itself gives the national Panel the answers to the decision. */
   private void outcomeLetter(List<Passage> body) {
-    String subject = CaseSubject.of(view.assessment().facts()).displayText();
+    String subject = view.family().describeSubjects();
     body.add(
         new Passage.Words(
             "I am writing about "
@@ -243,9 +242,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     if (tasks.isEmpty()) {
       body.add(
           new Passage.Words(
-              decided
-                  ? "Thank you for your help. You do not need to do anything further."
-                  : "Thank you for your help so far. " + withoutDecision()));
+              decided ? thanks() : "Thank you for your help so far. " + withoutDecision()));
       return;
     }
     body.add(
@@ -259,6 +256,18 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
               "Please secure your records now. We need a reply even if you do not know the person or their"
                   + " family. Please do not discuss this request with them."));
     }
+  }
+
+  /** A later step or action may still ask the agency for more. */
+  private String thanks() {
+    boolean continues =
+        view.assessment().closure().isEmpty()
+            && (!view.assessment().standingReviews().stream().allMatch(ReviewStatus::isFinished)
+                || view.assessment().plan().actions().stream()
+                    .anyMatch(action -> action.state().isOutstanding()));
+    return continues
+        ? "Thank you for your help so far. Our work on this case continues, and we will contact you if we need anything more."
+        : "Thank you for your help. You do not need to do anything further.";
   }
 
   /** A request that is only waiting for this letter to be sent counts as outstanding. */

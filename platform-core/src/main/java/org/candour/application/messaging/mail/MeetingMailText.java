@@ -33,7 +33,7 @@ final class MeetingMailText {
       return MailItem.of(
           MailKind.MEETING,
           "Cancelled: " + title,
-          "The meeting on " + when + " is cancelled. You do not need to do anything.",
+          "The meeting on " + when + " is cancelled. You do not need to reply.",
           new MailItem.Link("See the meeting", path));
     }
     boolean updated = meeting.kind() == RenderedMail.Invitation.Kind.UPDATED;

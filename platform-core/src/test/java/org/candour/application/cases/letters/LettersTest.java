@@ -123,6 +123,30 @@ class LettersTest {
   }
 
   @Test
+  void releases_an_agency_only_when_nothing_continues(TestStore db) {
+    DecidedCase on = decided(db);
+    assertThat(letter(on, "manager", LetterKind.AGENCY, "police").orElseThrow())
+        .contains("we will contact you if we need anything more")
+        .doesNotContain("anything further");
+
+    PanelFixture.done(
+        casework(on.at())
+            .cases()
+            .execute(
+                on.at().user("manager"),
+                on.reference(),
+                new ReviewCommand.VoidCase(Optional.empty(), "Sent twice."),
+                new CommandOptions(
+                    EntryBasis.ACT,
+                    Optional.empty(),
+                    Optional.of("It is decided in the other case."),
+                    Optional.empty(),
+                    Optional.empty())));
+    assertThat(letter(on, "manager", LetterKind.AGENCY, "police").orElseThrow())
+        .contains("You do not need to do anything further");
+  }
+
+  @Test
   void has_its_own_file_name(TestStore db) {
     DecidedCase on = decided(db);
 
