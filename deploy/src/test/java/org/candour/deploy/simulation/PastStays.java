@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,11 +24,12 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 
 /**
  * Checks that each act only adds to a case. A completed step keeps its date, outcome, due dates and
- * verdicts, and a report keeps its dates.
+ * verdicts, a report keeps its dates, and an overdue return is not excused.
  */
 final class PastStays implements Observer {
   /** The only entries that may change what was already true. */
@@ -48,7 +50,11 @@ final class PastStays implements Observer {
   /** One time that a step was done. A notice can be owed more than once. */
   private record Completion(String review, String step, EventTime when) {}
 
-  private record Past(int entries, Map<Completion, Set<String>> steps, Set<String> reportDates) {}
+  private record Past(
+      int entries,
+      Map<Completion, Set<String>> steps,
+      Set<String> reportDates,
+      List<StepDeadline> overdue) {}
 
   /**
    * @param readsReports whether to draft each report after every act, which is slow
@@ -72,7 +78,8 @@ final class PastStays implements Observer {
         new Past(
             journal.size(),
             completions(state),
-            unwritten ? before.reportDates() : reportDates(state));
+            unwritten ? before.reportDates() : reportDates(state),
+            returnsIn(StepDeadline.State.OVERDUE, state));
     pasts.put(state.reference(), now);
     if (before == null) {
       return;
@@ -87,6 +94,9 @@ final class PastStays implements Observer {
             .formatted(
                 state.reference(),
                 since.stream().map(event -> event.getClass().getSimpleName()).distinct().toList());
+    before.overdue().stream()
+        .filter(due -> isExcused(due, state, before.entries()))
+        .forEach(due -> changes.add(after + due.responsibleParty() + " is no longer late"));
     boolean sentBack = false;
     for (Completion done : before.steps().keySet()) {
       Set<String> was = before.steps().get(done);
@@ -105,6 +115,25 @@ final class PastStays implements Observer {
           .filter(date -> !now.reportDates().contains(date))
           .forEach(date -> changes.add(after + "the report no longer has " + date));
     }
+  }
+
+  private static List<StepDeadline> returnsIn(StepDeadline.State wanted, CaseState state) {
+    return state
+        .assessment()
+        .steps()
+        .flatMap(step -> step.due().stream())
+        .filter(due -> due.agency().isPresent() && due.state() == wanted)
+        .toList();
+  }
+
+  /** An act that is reported afterwards may have closed the request before its date. */
+  private static boolean isExcused(StepDeadline overdue, CaseState state, int earlierEntries) {
+    Instant end = overdue.dueBefore().orElseThrow();
+    return state.file().journal().known().stream()
+            .skip(earlierEntries)
+            .noneMatch(entry -> entry.happened().start().isBefore(end))
+        && returnsIn(StepDeadline.State.NO_LONGER_ASKED, state).stream()
+            .anyMatch(due -> due.review().equals(overdue.review()) && due.covers(overdue));
   }
 
   private static boolean putsRight(JournalEvent event) {

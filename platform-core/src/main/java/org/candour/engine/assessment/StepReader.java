@@ -147,23 +147,48 @@ public final class StepReader {
    * longer needed, so it holds nothing up.
    */
   private StepStatus keepingOwedReturns(StepStatus status) {
-    if (status.state() != State.NOT_ASKED
-        || type.isMatter()
-        || !(status.step() instanceof Step.Obligation duty)
-        || !type.asksForReturn(duty)
-        || duty.recurrence().isPresent()
-        || !duties.owed(duty)
-        || !awaitsReport()) {
+    if (status.state() != State.NOT_ASKED || !outlastsDecision(status.step()) || !awaitsReport()) {
       return status;
     }
-    boolean requested =
-        overtakingDecision(duty)
+    StepStatus underlying = whileOpen(status.step());
+    return underlying.state() == State.OPEN ? underlying.asOwedAfterDecision() : status;
+  }
+
+  /** Whether a step's returns were requested before a decision, and have not all been settled. */
+  private boolean outlastsDecision(Step step) {
+    return !type.isMatter()
+        && step instanceof Step.Obligation duty
+        && type.asksForReturn(duty)
+        && duty.recurrence().isEmpty()
+        && duties.owed(duty)
+        && overtakingDecision(duty)
             .map(StepStatus::step)
             .or(() -> closed.flatMap(ReviewEnding::by))
             .filter(ending -> !type.precedes(ending.id(), duty.id()) && wasRequested(duty))
             .isPresent();
-    StepStatus underlying = requested ? whileOpen(duty) : status;
-    return underlying.state() == State.OPEN ? underlying.asOwedAfterDecision() : status;
+  }
+
+  /** Returns when an overtaken step stopped being owed, which can be after the decision. */
+  private EventTime owedUntil(Step step, EventTime decided) {
+    return reportSettled()
+        .filter(settled -> settled.start().isAfter(decided.start()) && outlastsDecision(step))
+        .orElse(decided);
+  }
+
+  /** Returns when the report was sent or, if it has not been, when its last decision was made. */
+  private Optional<EventTime> reportSettled() {
+    Comparator<EventTime> byTime = Comparator.comparing(EventTime::start);
+    return type.report()
+        .flatMap(
+            report ->
+                report.sentAt().stream()
+                    .flatMap(id -> of(id).met().stream())
+                    .min(byTime)
+                    .or(
+                        () ->
+                            report.decisions().stream()
+                                .flatMap(id -> of(id).met().stream())
+                                .max(byTime)));
   }
 
   /** A review that was set aside keeps the returns that had come, and closes the rest. */
@@ -249,7 +274,8 @@ public final class StepReader {
     return status.overtaken()
         ? overtakingDecision(status.step())
             .flatMap(StepStatus::met)
-            .map(decided -> due.stream().map(d -> d.overtakenAt(decided)).toList())
+            .map(decided -> owedUntil(status.step(), decided))
+            .map(end -> due.stream().map(d -> d.overtakenAt(end)).toList())
             .orElse(due)
         : due;
   }
