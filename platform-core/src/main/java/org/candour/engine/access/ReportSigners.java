@@ -15,6 +15,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -71,7 +72,7 @@ public record ReportSigners(
   }
 
   private Stream<Supplier<Stream<PersonId>>> groups() {
-    Optional<Sitting> meeting = meeting();
+    Optional<Sitting> meeting = SendingRule.decidingMeeting(review, template, caseFile.journal());
     return Stream.of(
         () -> template.signer().stream().flatMap(this::holders),
         () -> meeting.flatMap(Sitting::chair).stream(),
@@ -94,15 +95,6 @@ public record ReportSigners(
 
   private Stream<StepStatus> decisions() {
     return template.decisions().stream().flatMap(id -> review.step(id).stream());
-  }
-
-  private Optional<Sitting> meeting() {
-    return decisions()
-        .flatMap(step -> step.sequence().stream())
-        .flatMap(
-            sequence -> caseFile.journal().stream().filter(entry -> entry.sequence() == sequence))
-        .flatMap(entry -> entry.event().basedOnSitting().stream())
-        .reduce((earlier, later) -> later);
   }
 
   private Stream<PersonId> membersWhoAgreed() {

@@ -103,7 +103,13 @@ final class ObligationValidator {
               .flatMap(decision -> context.assessment().stepDefinition(stepDone.review(), decision))
               .filter(decision -> context.holds(decision.owner()))
               .isPresent();
-      if (!recordsMeeting && !confirmsMinutes) {
+      boolean chaired =
+          SendingRule.isSentByChairOfMeeting(
+              context.assessment().review(stepDone.review()).orElseThrow(),
+              step,
+              context.proposal().by().person(),
+              caseFile.journal());
+      if (!recordsMeeting && !confirmsMinutes && !chaired) {
         result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
       }
     }

@@ -18,6 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -42,7 +43,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
       Journal journal,
       Supplier<Optional<Reason>> outsiderRefusal) {
     if (fileAttached.review().isPresent() || fileAttached.step().isPresent()) {
-      onStep(fileAttached, assessment, framework, outsiderRefusal);
+      onStep(fileAttached, assessment, framework, journal, outsiderRefusal);
     } else {
       result.addViolation(outsiderRefusal.get());
       fileAttached.agency().ifPresent(agency -> result.addViolation(notByAgency()));
@@ -67,6 +68,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
       FileAttached fileAttached,
       Assessment assessment,
       Framework framework,
+      Journal journal,
       Supplier<Optional<Reason>> outsiderRefusal) {
     Optional<ReviewStatus> review = fileAttached.review().flatMap(assessment::review);
     String id = fileAttached.step().orElse("");
@@ -85,7 +87,9 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
             Reason.integrity("step", "That step is not part of this review.")
                 .withRemedy("Select a step from “" + review.get().type().name() + "”."));
       } else {
-        requirePermissionToAttach(fileAttached, step.get(), assessment, framework);
+        boolean chaired =
+            SendingRule.isSentByChairOfMeeting(review.get(), step.get(), person, journal);
+        requirePermissionToAttach(fileAttached, step.get(), chaired, assessment, framework);
       }
     }
   }
@@ -106,7 +110,11 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
   }
 
   private void requirePermissionToAttach(
-      FileAttached fileAttached, Step step, Assessment assessment, Framework framework) {
+      FileAttached fileAttached,
+      Step step,
+      boolean chaired,
+      Assessment assessment,
+      Framework framework) {
     Owner owner = step.owner();
     if (owner instanceof Owner.ByAgency) {
       String agency = fileAttached.agency().orElse("");
@@ -120,6 +128,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
     }
     boolean allowed =
         authority.isBusinessUnit(person)
+            || chaired
             || owner.isHeldBy(
                 person, authority.day(), authority.seats(framework, assessment.facts()));
     if (!allowed) {

@@ -9,9 +9,13 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
@@ -139,6 +143,34 @@ public final class SendingRule {
         .min(Comparator.comparing(StepDeadline::target).thenComparing(StepDeadline.SOONEST))
         .flatMap(StepDeadline::dueBefore)
         .map(LondonTime::lastDay);
+  }
+
+  /** Returns the meeting that made the last of a report's decisions to be made at one. */
+  public static Optional<Sitting> decidingMeeting(
+      ReviewStatus review, ReportTemplate template, Journal journal) {
+    return template.decisions().stream()
+        .flatMap(id -> review.step(id).flatMap(StepStatus::sequence).stream())
+        .flatMap(sequence -> journal.stream().filter(entry -> entry.sequence() == sequence))
+        .flatMap(entry -> entry.event().basedOnSitting().stream())
+        .reduce((earlier, later) -> later);
+  }
+
+  /**
+   * Whether a step is for a group's chair to send the report, and this person chaired the meeting
+   * that it reports. They sign it off, although the chair may since have passed to someone else.
+   */
+  public static boolean isSentByChairOfMeeting(
+      ReviewStatus review, Step step, PersonId person, Journal journal) {
+    return step.owner() instanceof Owner.ChairOf chair
+        && review
+            .type()
+            .report()
+            .filter(report -> report.sentAt().contains(step.id()))
+            .flatMap(report -> decidingMeeting(review, report, journal))
+            .filter(meeting -> meeting.body().equals(chair.body()))
+            .flatMap(Sitting::chair)
+            .filter(person::equals)
+            .isPresent();
   }
 
   /** Whether the report went out before the review was added to the service. */

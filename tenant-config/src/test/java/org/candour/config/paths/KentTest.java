@@ -1,5 +1,6 @@
 package org.candour.config.paths;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.candour.config.paths.CaseDriver.choice;
 import static org.candour.config.paths.CaseDriver.day;
 import static org.candour.config.paths.CaseDriver.no;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -23,6 +26,7 @@ import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.BeforeEach;
@@ -206,6 +210,50 @@ class KentTest {
 
     assertEquals(State.MET, path.step("outcome-to-panel").state());
     assertFalse(chasesSummaries());
+  }
+
+  /** The decision is made on 15 April, and the hospital has until the 20th. */
+  @ParameterizedTest
+  @CsvSource({"2026-04-20, 0", "2026-04-21, 1"})
+  void a_summary_is_late_if_its_date_had_passed_when_sending_the_report_closed_the_request(
+      String sent, int late) {
+    path.because("Invented.")
+        .does(
+            new AgencyEvent.AgenciesAsked(
+                CaseDriver.REVIEW,
+                "agency-summaries",
+                Set.of("hospitals"),
+                Optional.of(LocalDate.of(2026, 4, 20)),
+                false,
+                Map.of()))
+        .by("partnership-manager");
+    decide("lcspr", answers(Map.of()));
+    assertEquals(late, lateHospitalReturns(path.on(sent)));
+
+    path.reporting(sent).does(path.done("outcome-to-panel"));
+
+    assertEquals(late, lateHospitalReturns(path.on("2026-05-01")));
+  }
+
+  private static long lateHospitalReturns(CaseDriver driver) {
+    return new CaseSummariser(driver.caseFile(), driver.assessment())
+        .summarise("case").reviews().get(0).exceptions().items().stream()
+            .filter(item -> item.owner().code().equals("agency:hospitals"))
+            .count();
+  }
+
+  @Test
+  void whoever_chaired_the_decision_can_attach_and_send_its_report_after_the_chair_has_rotated() {
+    decide("lcspr", answers(Map.of()));
+    path.on("2027-03-10").by("designated-nurse");
+    assertThatThrownBy(() -> path.attachesReport("outcome-to-panel"))
+        .hasMessageContaining("can only be attached by");
+    assertTrue(path.refused(path.done("outcome-to-panel")).contains("Only the chair"));
+
+    path.by("director-integrated").attachesReport("outcome-to-panel");
+    path.does(path.done("outcome-to-panel"));
+
+    assertEquals(State.MET, path.step("outcome-to-panel").state());
   }
 
   private boolean chasesSummaries() {
