@@ -133,15 +133,7 @@ final class LatenessChecks {
       for (StepStatus step : review.steps()) {
         step.due().stream()
             .filter(due -> !due.target() && due.state() == StepDeadline.State.OVERDUE)
-            .forEach(
-                due ->
-                    overdue.add(
-                        List.of(
-                            due.stepName(),
-                            plain(
-                                due.agency()
-                                    .map(this::policyName)
-                                    .orElse(step.step().owner().name())))));
+            .forEach(due -> overdue.add(taskAndOwner(review, step, due)));
       }
     }
     neglect
@@ -170,6 +162,7 @@ final class LatenessChecks {
             .toList(),
         state.tasks().stream()
             .filter(task -> task.dueBefore().isEmpty() && !NOT_OWED.contains(task.kind()))
+            .filter(task -> !requestsDatedReturns(task, state))
             .filter(task -> task.kind() != Task.Kind.CHASE || task.timing().from().isEmpty())
             .filter(
                 task ->
@@ -182,6 +175,31 @@ final class LatenessChecks {
             .filter(since -> since.plusMonths(3).isBefore(list.day()))
             .distinct()
             .toList());
+  }
+
+  /** Returns are the business unit's work until it has asked for them. */
+  private List<Object> taskAndOwner(ReviewStatus review, StepStatus step, StepDeadline due) {
+    boolean unasked =
+        step.agencies().isEmpty()
+            || step.state() == StepStatus.State.WAITS
+            || review.openRequestFor(due.step()).isPresent();
+    if (unasked && review.type().asksForReturn(step.step())) {
+      return List.of("Request agency returns", plain(world.framework().businessUnitName()));
+    }
+    String owner = due.agency().map(this::policyName).orElse(step.step().owner().name());
+    return List.of(due.stepName(), plain(owner));
+  }
+
+  /** Such a task is listed by the date of its returns. */
+  private static boolean requestsDatedReturns(Task task, CaseState state) {
+    return task.kind() == Task.Kind.REQUEST_RETURNS
+        && state.assessment().review(task.review()).stream()
+            .flatMap(
+                review ->
+                    review.step(task.step()).stream()
+                        .filter(step -> review.type().asksForReturn(step.step())))
+            .flatMap(step -> step.due().stream())
+            .anyMatch(due -> due.dueBefore().isPresent());
   }
 
   private String policyName(String agency) {

@@ -52,6 +52,9 @@ public sealed interface AgencyEvent extends JournalEvent {
 
     public static final String PERIOD_TO = "request-period-to";
 
+    /** The answer key that is present if the service had no one at these agencies to tell. */
+    public static final String REACHED_NO_ONE = "request-reached-no-one";
+
     /** The answers that make up the request, as opposed to the reason for a deadline. */
     public static final Set<String> REQUEST = Set.of(WORDS, PERIOD_FROM, PERIOD_TO);
 

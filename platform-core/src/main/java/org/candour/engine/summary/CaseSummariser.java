@@ -81,7 +81,7 @@ public final class CaseSummariser {
             .flatMap(due -> due.dueBefore().stream())
             .filter(assessment.about()::isBefore)
             .min(Comparator.naturalOrder()),
-        new OwedTaskReader(assessment, entries).read(tasks),
+        new OwedTaskReader(caseFile, assessment, entries).read(tasks),
         DutyWork.of(assessment, entries.stream().map(KnownEntry::entry).toList())
             .filter(DutyWork::underWay));
   }

@@ -22,6 +22,11 @@ public record OwedTask(
   /** How long work that has no due date can wait before it is behind. */
   public static final int MONTHS_OF_WAITING = 3;
 
+  /** Names the business unit's task while its request to an agency has reached no one. */
+  public static String addContactFor(String agencyName) {
+    return "Add a contact for " + agencyName;
+  }
+
   /** What makes a task fall behind. */
   public enum Kind {
     DEADLINE,

@@ -4,8 +4,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -18,11 +22,10 @@ import org.candour.engine.summary.OwedTask.Kind;
 import org.candour.engine.summary.OwedTask.Party;
 import org.candour.engine.summary.OwedTask.Timing;
 import org.candour.engine.tasks.Task;
-import org.candour.engine.tasks.TaskOwner;
 import org.candour.engine.validation.KnownEntry;
 
 /** Finds what a case still owes: its open deadlines, and the tasks that none of them covers. */
-record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
+record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry> entries) {
 
   List<OwedTask> read(List<Task> tasks) {
     List<OwedTask> dated =
@@ -53,14 +56,46 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
             .filter(due -> due.review().equals(review.review()) && due.dueBefore().isPresent())
             .map(
                 due ->
-                    new OwedTask(
-                        answering(review.review()),
-                        due.step(),
-                        due.stepName(),
-                        Party.of(new TaskOwner(due.responsibleParty(), due.responsiblePartyName())),
-                        timing(due),
+                    owed(
+                        review,
+                        due,
                         clock.map(due::equals).orElseGet(() -> isFirstLimit(review, due)))),
         clock.filter(due -> !due.isOpen()).flatMap(due -> leftOnClock(review, due)).stream());
+  }
+
+  private OwedTask owed(ReviewStatus review, StepDeadline due, boolean ofReview) {
+    Optional<String> request = outstandingRequest(review, due);
+    return new OwedTask(
+        answering(review.review()),
+        due.step(),
+        request.orElse(due.stepName()),
+        request.isPresent() ? Party.BUSINESS_UNIT : ReviewWork.ownerOf(due),
+        timing(due),
+        ofReview);
+  }
+
+  /** Returns what the business unit has to do before an agency can owe a return. */
+  private Optional<String> outstandingRequest(ReviewStatus review, StepDeadline due) {
+    Optional<StepStatus> returns =
+        review.step(due.step()).filter(step -> review.type().asksForReturn(step.step()));
+    if (returns.isEmpty() || review.type().isMatter()) {
+      return Optional.empty();
+    }
+    boolean unasked =
+        due.agency().isPresent()
+            ? due.basis().requested().isEmpty()
+            : returns.get().agencies().isEmpty();
+    if (unasked) {
+      return Optional.of("Request agency returns");
+    }
+    UnreachedAgencies unreached =
+        new UnreachedAgencies(caseFile, caseFile.journal().asOf(assessment.knownAt()));
+    ReviewStepKey step = new ReviewStepKey(review.review(), due.step());
+    return due.agency()
+        .filter(agency -> unreached.includes(step, agency, due.day().orElseThrow()))
+        .flatMap(any -> caseFile.frameworkOf(review))
+        .map(ReviewWork.ownerOf(due)::nameIn)
+        .map(OwedTask::addContactFor);
   }
 
   /** A limit such as the next meeting has no clock, but is still the review's own. */
@@ -160,12 +195,45 @@ record OwedTaskReader(Assessment assessment, List<KnownEntry> entries) {
   }
 
   private Timing timing(StepDeadline due) {
-    LocalDate first = firstDate(due);
+    LocalDate original = firstDate(due);
+    LocalDate first =
+        due.firstDay()
+            .filter(day -> day.isBefore(original) && !due.basis().relaxed())
+            .orElse(original);
     return new Timing(
         due.target() ? Kind.TARGET : Kind.DEADLINE,
-        due.firstDay().filter(day -> day.isBefore(first) && !due.basis().relaxed()).orElse(first),
+        due.basis()
+            .requested()
+            .filter(first::isBefore)
+            .map(day -> firstGiven(due, day))
+            .orElse(first),
         due.basis().missed(),
         due.dueBefore().orElseThrow());
+  }
+
+  /** A date that had passed before an agency was asked was never its date, so was not extended. */
+  private LocalDate firstGiven(StepDeadline due, LocalDate requested) {
+    LocalDate current = due.day().orElseThrow();
+    return entries.stream()
+        .flatMap(entry -> dateGiven(entry.event(), due).stream())
+        .filter(day -> !day.isBefore(requested))
+        .findFirst()
+        .filter(current::isAfter)
+        .orElse(current);
+  }
+
+  private static Optional<LocalDate> dateGiven(JournalEvent event, StepDeadline due) {
+    if (event instanceof AgencyEvent.AgenciesAsked asked
+        && asked.review().equals(due.review())
+        && asked.step().equals(due.step())
+        && due.agency().filter(asked.agencies()::contains).isPresent()) {
+      return asked.dueOn();
+    }
+    return event instanceof ProgressEvent.DeadlineExtended extended
+            && extended.review().equals(due.review())
+            && extended.step().equals(due.step())
+        ? Optional.of(extended.until())
+        : Optional.empty();
   }
 
   /** Where the policy leaves the date to the case, the first one that was set is the original. */

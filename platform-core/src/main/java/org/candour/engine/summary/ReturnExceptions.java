@@ -30,6 +30,8 @@ import org.candour.engine.validation.KnownEntry;
  */
 final class ReturnExceptions {
 
+  private static final String UNREACHED = "The request reached no one";
+
   private final ReviewWork work;
   private final Optional<LocalDate> ended;
   private final List<ExceptionItem> items = new ArrayList<>();
@@ -140,7 +142,7 @@ final class ReturnExceptions {
     return pathway.steps().stream()
             .filter(step -> step.state() == StepStatus.State.NOT_ASKED)
             .anyMatch(step -> isReturn(pathway, step.step().id()))
-        ? work.overdueAtClosing(pathway)
+        ? Stream.concat(work.overdueAtClosing(pathway), work.overdueAtSending(pathway))
         : Stream.empty();
   }
 
@@ -157,12 +159,14 @@ final class ReturnExceptions {
                     .noneMatch(due -> !due.target() && due.dueBefore().isPresent()));
   }
 
-  private static ExceptionItem neverSent(AgencyReturn asked, KnownEntry closure) {
+  private ExceptionItem neverSent(AgencyReturn asked, KnownEntry closure) {
+    boolean unreached =
+        isUnreached(asked.review(), asked.duty().id(), asked.agency(), closure.happened().day());
     return new ExceptionItem(
         Detail.RETURN_NOT_SENT,
         asked.duty().id(),
-        asked.duty().taskName(),
-        party(asked.agency()),
+        unreached ? UNREACHED : asked.duty().taskName(),
+        unreached ? OwedTask.Party.BUSINESS_UNIT : party(asked.agency()),
         closure.happened().day(),
         Optional.empty(),
         Optional.of(Settlement.by(closure)));
@@ -225,21 +229,28 @@ final class ReturnExceptions {
     return neverSent ? Optional.empty() : due.basis().requested();
   }
 
-  private static ExceptionItem item(
+  /** A request that had reached no one by its date counts against the business unit. */
+  private ExceptionItem item(
       ReviewStatus pathway,
       String step,
       String agency,
       Timing timing,
       Optional<Settlement> settlement) {
     LocalDate dayAfter = timing.firstDue().plusDays(1);
+    boolean unreached = isUnreached(pathway, step, agency, timing.firstDue());
     return new ExceptionItem(
         timing.done().isPresent() ? Detail.RETURN_LATE : Detail.RETURN_NOT_SENT,
         step,
-        ReviewWork.step(pathway, step).orElseThrow().taskName(),
-        party(agency),
+        unreached ? UNREACHED : ReviewWork.step(pathway, step).orElseThrow().taskName(),
+        unreached ? OwedTask.Party.BUSINESS_UNIT : party(agency),
         timing.done().filter(dayAfter::isAfter).orElse(dayAfter),
         Optional.of(timing),
         settlement);
+  }
+
+  private boolean isUnreached(ReviewStatus pathway, String step, String agency, LocalDate day) {
+    return new UnreachedAgencies(work.caseFile(), work.journal())
+        .includes(new ReviewStepKey(pathway.review(), step), agency, day);
   }
 
   private static OwedTask.Party party(String agency) {

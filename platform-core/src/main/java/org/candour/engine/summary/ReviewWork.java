@@ -110,24 +110,33 @@ record ReviewWork(
    * longer required, and so no longer show them.
    */
   Stream<StepDeadline> overdueAtClosing(ReviewStatus pathway) {
-    ReviewStatus closing = review();
+    Optional<StepStatus> closing =
+        review().closed().flatMap(ReviewEnding::by).flatMap(step -> review().step(step.id()));
+    return droppedBy(closing.stream(), pathway, was -> was.state() == StepStatus.State.OPEN);
+  }
+
+  /** The same, for returns that outlasted that outcome until the report was sent. */
+  Stream<StepDeadline> overdueAtSending(ReviewStatus pathway) {
+    return droppedBy(
+        pathway.type().report().stream().flatMap(pathway::stepsSending),
+        pathway,
+        StepStatus::owedAfterDecision);
+  }
+
+  private Stream<StepDeadline> droppedBy(
+      Stream<StepStatus> endings, ReviewStatus pathway, Predicate<StepStatus> wasOwed) {
     Set<String> dropped =
         pathway.steps().stream()
             .filter(step -> step.state() == StepStatus.State.NOT_ASKED && step.due().isEmpty())
             .filter(step -> !step.step().limits().isEmpty())
             .map(step -> step.step().id())
             .collect(Collectors.toSet());
-    return closing
-        .closed()
-        .filter(any -> !dropped.isEmpty())
-        .flatMap(ReviewEnding::by)
-        .flatMap(step -> closing.step(step.id()))
-        .flatMap(StepStatus::sequence)
-        .flatMap(journal::find)
-        .flatMap(entry -> assessor().before(pathway.review(), entry))
-        .stream()
+    return endings
+        .filter(any -> !dropped.isEmpty() && review().closed().isPresent())
+        .flatMap(ending -> ending.sequence().flatMap(journal::find).stream())
+        .flatMap(entry -> assessor().before(pathway.review(), entry).stream())
         .flatMap(was -> was.steps().stream())
-        .filter(step -> step.state() == StepStatus.State.OPEN && dropped.contains(step.step().id()))
+        .filter(step -> wasOwed.test(step) && dropped.contains(step.step().id()))
         .flatMap(step -> step.due().stream())
         .filter(due -> due.state() == StepDeadline.State.OVERDUE);
   }

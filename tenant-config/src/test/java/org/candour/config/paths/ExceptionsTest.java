@@ -32,11 +32,13 @@ import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ExceptionItem;
 import org.candour.engine.summary.ExceptionItem.Detail;
 import org.candour.engine.summary.ExceptionItem.Kind;
+import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewExceptions;
 import org.candour.engine.summary.ReviewSummary;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A review's exceptions")
@@ -269,6 +271,58 @@ class ExceptionsTest {
 
     returned("2026-03-19");
     assertThat(items(driver)).isEmpty();
+  }
+
+  private List<OwedTask> owedReturns() {
+    return new CaseSummariser(driver.caseFile(), driver.assessment())
+        .summarise("case").tasks().stream().filter(task -> task.step().equals("returns")).toList();
+  }
+
+  @Test
+  void returns_are_the_business_units_work_until_it_asks_and_a_first_date_is_no_extension() {
+    notified().on("2026-03-17");
+    assertThat(owedReturns())
+        .singleElement()
+        .matches(task -> task.owner().equals(OwedTask.Party.BUSINESS_UNIT))
+        .matches(task -> task.timing().isBehind(driver.now()));
+
+    driver.does(driver.agencies("hospital"));
+    give("2026-03-17", "2026-03-20");
+    assertThat(owedReturns())
+        .singleElement()
+        .matches(task -> task.owner().code().equals("agency:hospital"))
+        .matches(task -> !task.timing().isExtended());
+
+    give("2026-03-18", "2026-03-25");
+    assertThat(owedReturns().get(0).timing().first()).isEqualTo("2026-03-20");
+  }
+
+  @ParameterizedTest(name = "the outcome is sent on {0}")
+  @CsvSource({"2026-03-16, 0", "2026-03-17, 1"})
+  void a_request_that_outlasts_a_closing_outcome_is_judged_when_the_report_closes_it(
+      String sent, int late) {
+    String send =
+        "send: { duty: Send, who: manager, rule: NS-01, after: [decide], tells: board, even when closed: yes }";
+    String report =
+        "report: { name: Report, to: board, decided at: decide, sent at: send, sections: { who: { name: Who, shows: agencies } } }";
+    CaseDriver closed =
+        CaseDriver.of(
+                PolicyFixtures.parse(
+                    POLICY
+                        .replace("\nreviews:", "\noutside: { board: the Board }\nreviews:")
+                        .replace(", needed until: decide", "")
+                        .replaceFirst("(?m)^( *)notify:", "$1" + send + "\n$0")
+                        .replaceFirst("(?m)^( *)steps:", "$1" + report + "\n$0")))
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+    closed.does(closed.done("notify"), closed.agencies("hospital"));
+    closed.does(closed.decides("decide", "stop", Map.of())).on(sent);
+    assertThat(items(closed)).hasSize(late);
+
+    closed.attachesReport("send").does(closed.done("send")).on("2026-03-25");
+
+    assertThat(items(closed)).hasSize(late);
   }
 
   @Test

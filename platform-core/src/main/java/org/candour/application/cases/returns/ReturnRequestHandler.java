@@ -128,7 +128,26 @@ final class ReturnRequestHandler {
     Set<String> notified = new TreeSet<>(outstanding());
     notified.removeAll(outstandingBefore);
     notified.addAll(fresh);
-    return receipt(notified);
+    RequestReceipt receipt = receipt(notified);
+    recordUnreached(receipt);
+    return receipt;
+  }
+
+  /** Without a mail server the business unit asks every agency itself, so nothing is known. */
+  private void recordUnreached(RequestReceipt receipt) {
+    Set<String> unreached =
+        receipt.deliveries().stream()
+            .filter(delivery -> receipt.emailsSent() && !delivery.reached())
+            .filter(delivery -> delivery.respondents().people().isEmpty())
+            .map(RequestReceipt.Delivery::agency)
+            .collect(Collectors.toCollection(TreeSet::new));
+    unreached.retainAll(outstanding());
+    if (!unreached.isEmpty()) {
+      Map<String, Value> answers =
+          Map.of(AgencyEvent.AgenciesAsked.REACHED_NO_ONE, new Value.YesNo(true));
+      append(
+          List.of(asked(unreached, Optional.empty(), answers)), Optional.empty(), EntryBasis.ACT);
+    }
   }
 
   /** A contact for an agency that is not asked would be added to no purpose. */

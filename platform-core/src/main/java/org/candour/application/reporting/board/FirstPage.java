@@ -135,6 +135,7 @@ record FirstPage(
                             .filter(task -> task.concerns(review.review()) && canBeDone(task))
                             .toList(),
                         late.day()))
+            .map(words -> words.withoutUnreached(item))
             .map(words -> item.path().isPresent() ? words : words.onlyListedIn(item));
     return new LateSentences(item, progress, late.day()).line().quoting(sources.apply(item));
   }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
@@ -107,6 +108,17 @@ record ReviewProgressWords(
         review,
         tasks.stream().filter(task -> listed(task, item).isPresent()).toList(),
         day);
+  }
+
+  /** A review does not wait for an agency that the request never reached. */
+  ReviewProgressWords withoutUnreached(LateItem item) {
+    Set<String> late = item.tasks().stream().map(LateTask::name).collect(Collectors.toSet());
+    Predicate<Task> unreached =
+        task ->
+            task.kind() == Task.Kind.RETURN
+                && late.contains(OwedTask.addContactFor(owner(task).nameIn(framework)));
+    return new ReviewProgressWords(
+        framework, review, tasks.stream().filter(unreached.negate()).toList(), day);
   }
 
   private Optional<LateTask> listed(Task task, LateItem item) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.Commands;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnView;
@@ -25,10 +26,12 @@ import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.crypto.Secret;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.people.InvitationAcceptance;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.time.LondonTime;
@@ -38,8 +41,11 @@ import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Strictness;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @OnDatabase
 @DisplayName("Requesting and chasing returns")
@@ -179,6 +185,68 @@ class ReturnRequestsTest {
         Map.of(),
         Map.of(),
         true);
+  }
+
+  @ParameterizedTest(name = "mail server: {0}, contact added {1} days after the due date")
+  @CsvSource({"true, , false", "true, 1, false", "true, 0, true", "false, , true"})
+  void an_agency_is_late_unless_its_request_is_known_to_have_reached_no_one_in_time(
+      boolean mailServer, @Nullable Integer contactAdded, boolean agencyIsLate, TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, request(Set.of("police"), List.of(), mailServer));
+    LocalDate due = owed(unit, reference, "police").dueDate().orElseThrow();
+    if (contactAdded != null) {
+      send(
+          new DirectoryFixture(db, LondonTime.startOf(due.plusDays(contactAdded))),
+          reference,
+          chase("police", Map.of("police", contact("pat")), true));
+    }
+
+    DirectoryFixture late = new DirectoryFixture(db, LondonTime.endOf(due.plusDays(2)));
+    TenantUser ann = late.user("ann");
+    String owner = agencyIsLate ? "Northshire Police" : late.framework().businessUnitName();
+    assertThat(late.casework().late().list(ann).orElseThrow().items().get(0).tasks())
+        .filteredOn(task -> task.first().equals(Optional.of(due)))
+        .extracting(LateTask::owner)
+        .contains(owner)
+        .matches(owners -> owners.contains("Northshire Police") == agencyIsLate);
+    String paper = done(late.casework().boardOverview().paperWith(ann, "")).toString();
+    assertThat(paper).contains("1 of 1 agency return");
+    assertThat(paper.contains("waiting for a return from Northshire Police"))
+        .isEqualTo(agencyIsLate);
+    assertThat(paper.substring(paper.indexOf("Late or never sent")).contains("Northshire Police"))
+        .isEqualTo(agencyIsLate);
+  }
+
+  @Test
+  void an_agency_that_the_business_unit_asked_itself_is_late_once_that_entry_is_withdrawn(
+      TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, request(Set.of("police"), List.of(), true));
+    LocalDate due = owed(unit, reference, "police").dueDate().orElseThrow();
+    var history = unit.view("ann", reference).history();
+
+    done(
+        unit.casework()
+            .cases()
+            .execute(
+                unit.user("ann"),
+                reference,
+                Commands.withdraw(history.get(history.size() - 1).sequence()),
+                new CommandOptions(
+                    EntryBasis.ACT,
+                    Optional.empty(),
+                    Optional.of("Asked by telephone."),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Strictness.RELEASE_1_2,
+                    CommandOptions.now().matchReason())));
+
+    DirectoryFixture late = new DirectoryFixture(db, LondonTime.endOf(due.plusDays(2)));
+    assertThat(late.casework().late().list(late.user("ann")).orElseThrow().items().get(0).tasks())
+        .extracting(LateTask::owner)
+        .contains("Northshire Police");
   }
 
   private static AgencyReturn owed(DirectoryFixture unit, String reference, String agency) {
