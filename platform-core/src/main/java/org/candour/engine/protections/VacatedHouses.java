@@ -16,7 +16,6 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
-import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.protections.WarnedAddresses.Detail;
@@ -121,7 +120,7 @@ final class VacatedHouses {
    */
   List<Detail> leftBy(String person, List<Detail> household) {
     Long since = firstHidden.get(person);
-    if (since == null || person.equals(Family.SUBJECT)) {
+    if (since == null) {
       return List.of();
     }
     JournalEntry hiding = journal.find(since).orElseThrow().entry();

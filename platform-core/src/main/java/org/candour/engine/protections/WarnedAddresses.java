@@ -274,7 +274,8 @@ public final class WarnedAddresses {
     atHome.ifPresent(answer -> cover(answer, member));
     if (atHome.isPresent() || member.equals(Family.SUBJECT)) {
       List<Detail> household = addresses.stream().filter(this::isOfHousehold).toList();
-      List<Detail> left = vacated.leftBy(member, household);
+      List<Detail> left =
+          member.equals(Family.SUBJECT) ? List.of() : vacated.leftBy(member, household);
       household.stream()
           .filter(address -> !left.contains(address))
           .forEach(address -> cover(address, member));
