@@ -27,9 +27,8 @@ import org.candour.engine.validation.KnownEntry;
  * for someone who lives there. A mother who flees is often still listed in the household, and the
  * family home need not stay hidden with her refuge.
  *
- * <p>Only the answer releases a house that has been hidden. It must follow the hiding, and the
- * hidden person must then be known to live elsewhere, so that no later move, correction or erasure
- * reveals anything.
+ * <p>Only the answer releases a house. It must follow the hiding, and the hidden person must then
+ * be known to live elsewhere, so that no later move, correction or erasure reveals anything.
  */
 final class VacatedHouses {
   private static final Value NO = new Value.YesNo(false);
@@ -110,55 +109,6 @@ final class VacatedHouses {
           }
         });
     return released;
-  }
-
-  /**
-   * Returns the addresses of the home that a relative had clearly left when first hidden: the
-   * answer came with an address of their own, and the rest of the household was at one other house.
-   * An address that is given or corrected later may be where the household has joined them, so is
-   * never among these.
-   */
-  List<Detail> leftBy(String person, List<Detail> household) {
-    Long since = firstHidden.get(person);
-    if (since == null) {
-      return List.of();
-    }
-    JournalEntry hiding = journal.find(since).orElseThrow().entry();
-    boolean hiddenAtOwnAddress =
-        PersonWarnings.NONE.after(hiding.event().answers()).answer().orElse(false)
-            && latest(addresses, person, since)
-                .anyMatch(
-                    own -> own.answer().place() == since && !WarnedAddresses.text(own).isBlank());
-    List<Detail> home =
-        household.stream()
-            .filter(address -> !address.member().equals(person))
-            .filter(address -> !WarnedAddresses.text(address).isBlank())
-            .filter(address -> address.answer().place() < since || isRecordedWith(hiding, address))
-            .toList();
-    boolean isOneOtherHouse =
-        home.stream()
-            .allMatch(
-                address ->
-                    sameHouse(address).toList().containsAll(home)
-                        && !mayLiveAt(person, WarnedAddresses.text(address))
-                        && !isCorrectedAfter(since, person, address));
-    return hiddenAtOwnAddress && isOneOtherHouse ? home : List.of();
-  }
-
-  /** A command's entries share their metadata, and the record of what it hides follows them. */
-  private boolean isRecordedWith(JournalEntry entry, Detail address) {
-    return journal.stream()
-            .filter(other -> other.event() instanceof ProtectionsRecorded)
-            .noneMatch(
-                record ->
-                    record.sequence() > entry.sequence()
-                        && record.sequence() < address.answer().place())
-        && journal
-            .find(address.answer().place())
-            .orElseThrow()
-            .entry()
-            .metadata()
-            .equals(entry.metadata());
   }
 
   boolean mayLiveAt(String person, String address) {

@@ -34,9 +34,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * The answers that say where a person with a hidden address lives: their own address, their
- * household's unless they have clearly left it, and any that may be the same place. Once recorded,
- * an answer stays protected until a person reveals it. {@link PersonWarnings} says whose address is
- * hidden.
+ * household's, and any that may be the same place. Once recorded, an answer stays protected until a
+ * person reveals it. {@link PersonWarnings} says whose address is hidden.
  */
 public final class WarnedAddresses {
   /** The details that hide a person's address, unless someone answers that it is safe. */
@@ -273,12 +272,7 @@ public final class WarnedAddresses {
             .findFirst();
     atHome.ifPresent(answer -> cover(answer, member));
     if (atHome.isPresent() || member.equals(Family.SUBJECT)) {
-      List<Detail> household = addresses.stream().filter(this::isOfHousehold).toList();
-      List<Detail> left =
-          member.equals(Family.SUBJECT) ? List.of() : vacated.leftBy(member, household);
-      household.stream()
-          .filter(address -> !left.contains(address))
-          .forEach(address -> cover(address, member));
+      addresses.stream().filter(this::isOfHousehold).forEach(address -> cover(address, member));
     }
   }
 

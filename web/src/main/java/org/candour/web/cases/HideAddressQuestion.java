@@ -35,7 +35,7 @@ public record HideAddressQuestion(String name, PersonWarnings now) {
 
   public String hint() {
     String effect =
-        "Answer this if you add “Do not contact” or a safety warning. Yes hides it from agencies and downloads, with the address of anyone who may live with them";
+        "Answer this if you add “Do not contact” or a safety warning. Yes hides it from agencies and downloads, with the address of anyone who lives with them";
     if (now.hidesAddress()) {
       return "The address is hidden now. " + effect;
     }
