@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.BlackoutDays;
@@ -30,6 +31,11 @@ public record StepDeadline(
     String message,
     State state,
     Optional<EventTime> met) {
+
+  /** The refusal of a request that gives no date, once the policy's has passed. */
+  public static final Reason DUE_DATE_NEEDED =
+      Reason.input(
+          "dueBy", "The policy’s due date has passed. Enter the date when the returns are due.");
 
   /** The step that is due, and the rule that sets its time limit or target. */
   public record Requirement(

@@ -30,11 +30,6 @@ public record AgencyRequestValidator(
     Proposal proposal,
     ValidationResult result) {
 
-  /** The refusal of a request that gives no date, once the policy's has passed. */
-  public static final Reason DUE_DATE_NEEDED =
-      Reason.input(
-          "dueBy", "The policy’s due date has passed. Enter the date when the returns are due.");
-
   /** Validates the request against the step's current status. */
   public void validate(AgenciesAsked agenciesAsked, StepStatus status) {
     if (!authority.isBusinessUnit(proposal.by().person())) {
@@ -67,7 +62,7 @@ public record AgencyRequestValidator(
     } else if (!proposal.strictness().includes(Strictness.FULL)
         && leavesUndated(agenciesAsked, status)) {
       result.addNewestRequirement(
-          DUE_DATE_NEEDED,
+          StepDeadline.DUE_DATE_NEEDED,
           "Returns were requested without a due date, after the policy’s had passed.");
     }
 

@@ -36,9 +36,9 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
-import org.candour.engine.participants.AgencyRequestValidator;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Strictness;
@@ -272,7 +272,7 @@ final class ReturnRequestHandler {
       return;
     }
     if (context.options().strictness().includes(Strictness.FULL)) {
-      throw RollbackException.refused(AgencyRequestValidator.DUE_DATE_NEEDED);
+      throw RollbackException.refused(StepDeadline.DUE_DATE_NEEDED);
     }
     append(List.of(asked(undated, Optional.empty(), Map.of())), Optional.empty(), EntryBasis.ACT);
   }

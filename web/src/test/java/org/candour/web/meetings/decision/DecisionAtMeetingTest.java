@@ -5,7 +5,6 @@ import static org.candour.web.TestPageRenderer.inOrder;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
-import org.candour.domain.journal.QuestionEvent;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
@@ -96,7 +96,7 @@ class DecisionAtMeetingTest {
         .contains(voters.get(0).label() + " disagreed", "Record a disagreement");
   }
 
-    @Test
+  @Test
   void warns_of_an_open_question_to_an_agency_and_still_allows_the_decision() {
     assertThat(MeetingPages.html(kent, meeting, CasePageFixture.NOW, data()))
         .doesNotContain("Waiting for agencies");
