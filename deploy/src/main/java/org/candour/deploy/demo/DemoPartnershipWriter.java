@@ -3,6 +3,7 @@ package org.candour.deploy.demo;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +133,8 @@ public class DemoPartnershipWriter {
                   .map(OutboxRow::id)
                   .toList();
           if (!replies.isEmpty()) {
-            outbox.end(partnership, replies, OutboxRow.State.DROPPED, "", present.instant());
+            Instant now = present.instant().truncatedTo(ChronoUnit.MICROS);
+            outbox.end(partnership, replies, OutboxRow.State.DROPPED, "", now);
           }
           return replies;
         });
