@@ -95,7 +95,8 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
     ProtectionKey.Type type = protection.key().type();
     return type == ProtectionKey.Type.RESTRICTED_ANSWER
         || PlacePhrases.isStreet(phrase)
-        || (type == ProtectionKey.Type.QUOTATION && !RestrictedWords.isPlace(phrase));
+        || (type == ProtectionKey.Type.QUOTATION
+            && !(history.isFromAddress(protection.key()) && RestrictedWords.isPlace(phrase)));
   }
 
   /** An address is not a repeat of itself, and nor is a decision about it. */

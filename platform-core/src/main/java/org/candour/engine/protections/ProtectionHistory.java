@@ -50,6 +50,12 @@ public final class ProtectionHistory {
     return copies().stream().filter(copy -> copy.protection().equals(protection)).toList();
   }
 
+  /** Whether a protection was copied from a hidden address. */
+  boolean isFromAddress(ProtectionKey protection) {
+    return sourcesOf(protection).stream()
+        .anyMatch(copy -> copy.source().protection().type() == ProtectionKey.Type.ADDRESS);
+  }
+
   /** Whether a person has ever lifted a protection here. The service must not set it again. */
   public boolean wasLifted(ProtectionKey protection) {
     return sameRow(protection).stream().anyMatch(key -> latest(key, Decision.LIFT).isPresent());

@@ -460,7 +460,7 @@ public final class RestrictedContent {
   private boolean isTypedByReader(QuotedWords quoted) {
     return quoted.source().equals(ELSEWHERE)
         && hidesAddressesIn.filter(hidden -> !hidden.test(quoted.answer().place())).isPresent()
-        && quoted().quotesAddress(quoted);
+        && quoted().isCarriedAddress(quoted);
   }
 
   /** Returns the journal with {@link RestrictedWords#MARKER} in place of each quotation. */

@@ -22,6 +22,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.domain.journal.ProtectionEvent.QuotedWords;
+import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.matching.ApparentText;
@@ -218,7 +219,7 @@ final class RestrictedQuotations {
                 quoted.source(),
                 addresses.contains(quoted.source())
                     ? byAddress.computeIfAbsent(words, RestrictedWords::ofAddress)
-                    : exactly(words, quotesAddress(quoted, text))));
+                    : exactly(words, isCarriedAddress(quoted))));
       }
     }
   }
@@ -399,8 +400,12 @@ final class RestrictedQuotations {
         byIsAddress.getOrDefault(true, List.of()));
   }
 
-  boolean quotesAddress(QuotedWords quoted) {
-    return texts.stream().anyMatch(text -> text.holds(quoted) && quotesAddress(quoted, text));
+  /** Whether the words were recorded as a related case's hidden address. */
+  boolean isCarriedAddress(QuotedWords quoted) {
+    return RestrictedContent.protectedElsewhere(journal)
+        .filter(known -> ((ProtectionsRecorded) known.event()).quotations().contains(quoted))
+        .anyMatch(
+            known -> allowed.history().isFromAddress(ProtectionKey.quotation(known.sequence())));
   }
 
   /**
