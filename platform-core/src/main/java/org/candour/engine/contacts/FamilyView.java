@@ -38,9 +38,7 @@ public record FamilyView(long sequence, String person, LocalDate day, String tex
     }
     Family family = Family.includingRemoved(journal);
     String person =
-        made.member().equals(Family.SUBJECT)
-            ? "The subject of the review"
-            : family.member(made.member()).map(family::nameWithRelationship).orElse("A relative");
+        family.member(made.member()).map(family::nameWithRelationship).orElse("A relative");
     return Stream.of(
         new FamilyView(known.sequence(), person, known.happened().day(), words.text()));
   }
