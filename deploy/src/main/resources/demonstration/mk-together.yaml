@@ -189,15 +189,7 @@
         chronology:
           - { day: T-138, event: New patient check with the foster carer., subject-seen: true, source: Patient record }
           - { day: T-48, event: Kayla was seen with headaches and poor sleep., meaning: She was given advice on sleep., subject-seen: true, source: Patient record }
-    - by: grace-adeyemi
-      do: ask-agencies
-      review: review-1
-      step: agency-information
-      agencies: [cnwl]
-      days: [{ agency: cnwl, until: T+2 }]
-      why: We asked the trust to add its call records.
-      happened: T-1 09:10
-    - { by: grace-adeyemi, shared note: "The mental health trust will send its return before the panel meets. The panel will want to know why Fernhill Fostering (fictional) did not pass on the appointment letter.", when: T-1 09:15 }
+    - { by: grace-adeyemi, shared note: "The mental health trust expects to send its return tomorrow. The panel will want to know why Fernhill Fostering (fictional) did not pass on the appointment letter.", when: T-1 09:15 }
     - by: colin-west
       when: T-1 11:20
       save: agency-information

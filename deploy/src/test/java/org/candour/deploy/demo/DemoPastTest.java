@@ -32,7 +32,6 @@ import org.candour.domain.journal.ActionPlanEvent.ImpactChecked;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
@@ -231,15 +230,11 @@ class DemoPastTest {
   }
 
   @Test
-  void gives_a_real_trust_until_the_panel_meets() {
-    assertThat(
-            AgencyReturn.find(
-                    caseOf(MK, "Kayla Brennan").assessment(),
-                    "review-1",
-                    "agency-information",
-                    "cnwl")
-                .flatMap(AgencyReturn::dueDate))
-        .contains(TODAY.plusDays(2));
+  void lists_no_real_trust_as_late_or_waiting() {
+    assertThat(demo.casework.late().list(MK).orElseThrow().items())
+        .isNotEmpty()
+        .flatExtracting(item -> item.tasks())
+        .noneMatch(task -> task.owner().contains("NHS"));
   }
 
   @Test
