@@ -63,6 +63,7 @@ class SubjectAccessPagesTest {
             "Cy &lt;Reed&gt;",
             "value=\"CONSENT\"",
             "everyone’s details are left out",
+            "Read the copy before you send it",
             "Download the redacted copy")
         .doesNotContain(" selected");
     Selection sent =
