@@ -174,7 +174,7 @@ class FamilyRulesTest {
 
     assertThat(asked.family().relatives()).hasSize(1);
     assertThat(asked.family().relatives().get(0).details())
-        .containsOnlyKeys("name", "relationship", "born");
+        .containsOnlyKeys("name", "relationship", "born", "do-not-contact", "hide-address");
     assertThat(asked.journal()).noneMatch(entry -> entry.event() instanceof FamilyEvent);
   }
 

@@ -66,6 +66,8 @@ class BoardPaperTest {
               "2 April 2026 to 1 April 2027",
               "Appendix")
           .containsOnlyOnce("RISK-2026-0001")
+          .doesNotContainPattern("(A national duty is overdue: [^.]+\\.) \\1")
+          .contains("It has waited 9 months for the reviewer to reply to a written request.")
           .doesNotContain("Also:", "No due date");
       assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
           .asString()

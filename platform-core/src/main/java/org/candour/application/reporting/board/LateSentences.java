@@ -90,6 +90,7 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
     LateTask worst = item.tasks().get(0);
     return progress
         .filter(words -> worst.standing() != Standing.CHALLENGED)
+        .filter(words -> !isDatedByTask() || words.isNextLate(item))
         .flatMap(words -> words.next(item).map(words::sentence))
         .orElseGet(
             () ->
@@ -98,13 +99,19 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
                     : "Next: " + worst.name() + " (" + worst.owner() + ").");
   }
 
+  /** Whether the date in the margin is one task's, so that no other owner may be named for it. */
+  private boolean isDatedByTask() {
+    return item.lead().standing() == Standing.OVERDUE && !item.lead().ofReview();
+  }
+
   /** A board must hear of these, even if the review is waiting for something else. */
   private Stream<String> missedNationalDuties() {
     return progress.stream()
         .flatMap(
             words ->
                 words.missedNationalDuties(item).stream().filter(task -> !words.isNext(task, item)))
-        .map(task -> "A national duty is overdue: " + task.name() + " (" + task.owner() + ").");
+        .map(task -> "A national duty is overdue: " + task.name() + " (" + task.owner() + ").")
+        .distinct();
   }
 
   private String challenge() {

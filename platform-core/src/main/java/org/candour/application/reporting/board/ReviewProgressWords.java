@@ -15,6 +15,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
@@ -72,7 +73,7 @@ record ReviewProgressWords(
                 .thenComparing(
                     task -> listed(task, item).filter(late -> late.standing() == worst).isEmpty())
                 .thenComparing(task -> listed(task, item).isEmpty())
-                .thenComparing(ReviewProgressWords::readySince)
+                .thenComparing(this::readySince)
                 .thenComparing(task -> task.rank().position()));
   }
 
@@ -90,6 +91,11 @@ record ReviewProgressWords(
         .filter(task -> task.standing() == LateItem.Standing.OVERDUE && !task.ofReview())
         .filter(task -> national.contains(task.name()))
         .toList();
+  }
+
+  /** Whether the next task is among the late ones. */
+  boolean isNextLate(LateItem item) {
+    return next(item).flatMap(task -> listed(task, item)).isPresent();
   }
 
   /** Whether the task that is named as the next one is this late one. */
@@ -142,8 +148,15 @@ record ReviewProgressWords(
     return SummaryLine.time(readySince(task), day);
   }
 
-  private static LocalDate readySince(Task task) {
-    LocalDate arose = task.timing().since();
+  /** A promise is waited for from its date, because its step is open from the referral. */
+  private LocalDate readySince(Task task) {
+    LocalDate arose =
+        step(task)
+            .filter(step -> step.items().isFor(StepItems.ForEach.PROMISE))
+            .flatMap(step -> task.lastDay())
+            .filter(promised -> promised.isBefore(day))
+            .orElse(task.timing().since());
+
     return task.timing().from().map(LondonTime::dayOf).filter(arose::isBefore).orElse(arose);
   }
 

@@ -60,7 +60,7 @@ class LateNamesTest {
     LateAction late = new LateAction(review, action, Standing.OVERDUE);
 
     assertThat(late.origin(true)).isEqualTo(NAME + " T-1");
-    assertThat(late.origin(false)).isEqualTo(TYPE + " T-1");
+    assertThat(late.origin(false)).isEqualTo("Review T-1");
   }
 
   @Test
