@@ -59,7 +59,7 @@ public record ReviewPanel(
    * The outstanding steps.
    *
    * @param stage the name of the current stage; empty if there is none
-   * @param rows those that can be worked on or planned, or that are overdue
+   * @param rows those that can be worked on or planned, or that already have a due date
    */
   public record Steps(String stage, List<StepRow> rows) {}
 
@@ -140,7 +140,7 @@ public record ReviewPanel(
       if (row.hasLinks()
           || ReviewProgress.isActionable(status)
           || (!status.isDone()
-              && (isDateInStage || !waitsForStep(review, status) || isOverdue(status)))) {
+              && (isDateInStage || !waitsForStep(review, status) || isRunning(status)))) {
         rows.add(row);
       }
     }
@@ -158,8 +158,8 @@ public record ReviewPanel(
             .anyMatch(first -> !first.isDone());
   }
 
-  private static boolean isOverdue(StepStatus status) {
-    return status.due().stream().anyMatch(due -> due.state() == StepDeadline.State.OVERDUE);
+  private static boolean isRunning(StepStatus status) {
+    return status.due().stream().anyMatch(due -> due.isOpen() && due.dueBefore().isPresent());
   }
 
   private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {

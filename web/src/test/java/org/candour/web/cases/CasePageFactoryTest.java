@@ -347,6 +347,29 @@ class CasePageFactoryTest {
         .doesNotContain("Cannot start yet", "Commission the independent review");
   }
 
+  @Test
+  void lists_a_waiting_task_before_its_due_date_passes() {
+    int checked = 0;
+    for (CasePageFixture scenes : CasePageFixture.partnerships().toList()) {
+      CaseView view = scenes.view();
+      var review = view.assessment().reviews().get(0);
+      List<String> dated =
+          review.steps().stream()
+              .filter(step -> step.state() == StepStatus.State.WAITS)
+              .filter(step -> step.step().sameAs().isEmpty() && step.step().doneWith().isEmpty())
+              .flatMap(step -> step.due().stream())
+              .filter(due -> due.dueBefore().filter(CasePageFixture.NOW::isBefore).isPresent())
+              .map(due -> due.stepName())
+              .toList();
+
+      assertThat(ReviewPanel.of(review, view, CasePageFixture.NOW).steps().rows())
+          .extracting(StepRow::name)
+          .containsAll(dated);
+      checked += dated.size();
+    }
+    assertThat(checked).isPositive();
+  }
+
   private static String stepsPage(CasePageFixture scenes) {
     CaseView view = scenes.view();
     return rendered("cases/steps.vm", new CasePageFactory(view).steps());
