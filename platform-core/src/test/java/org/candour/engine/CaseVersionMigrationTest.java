@@ -209,6 +209,60 @@ class CaseVersionMigrationTest {
       assertTrue(owedReturns(extended).get(0).isExtended());
     }
 
+    private CaseScenario extendedTo(int dayOfJune, CaseScenario scenario) {
+      return scenario
+          .by(PeopleFixtures.DIRECTOR)
+          .does(
+              new DeadlineExtended(
+                  "r1",
+                  "returns",
+                  "NS-H-03",
+                  LocalDate.of(2026, 6, dayOfJune),
+                  Map.of("reason", new Value.Text("Records are archived."))));
+    }
+
+    private void assertExtended(int from, int to, CaseScenario scenario) {
+      StepDeadline due = scenario.step("returns").due().get(0);
+      String expected = "Extended to %d June 2026. Original deadline: %d June".formatted(to, from);
+
+      assertTrue(due.message().startsWith(expected), due.message());
+      assertEquals(Optional.of(LocalDate.of(2026, 6, from)), due.extendedFrom());
+      assertEquals(due.extendedFrom(), due.firstDay());
+      assertTrue(owedReturns(scenario).get(0).isExtended());
+    }
+
+    @Test
+    void so_an_extended_task_keeps_the_first_date_that_applied() {
+      for (int days : List.of(8, 11)) {
+        ReviewType changed = PathwayFixtures.rapidReview(days);
+        CaseScenario after = movedOn("Tue 9 Jun 2026 9:00", changed, extendedTo(12, story));
+
+        assertExtended(10, 12, after);
+        assertExtended(10, 15, extendedTo(15, after));
+      }
+    }
+
+    @Test
+    void so_a_later_extension_starts_from_the_date_that_the_move_gave() {
+      ReviewType shorter = PathwayFixtures.rapidReview(8);
+
+      assertExtended(8, 12, extendedTo(12, movedOn("Fri 5 Jun 2026 9:00", shorter, story)));
+      assertExtended(9, 12, extendedTo(12, movedOn("Tue 9 Jun 2026 9:00", shorter, story)));
+    }
+
+    @Test
+    void so_a_limit_that_outlasts_an_extension_is_not_called_one() {
+      CaseScenario after =
+          movedOn("Tue 9 Jun 2026 9:00", PathwayFixtures.rapidReview(14), extendedTo(12, story));
+      StepDeadline due = after.step("returns").due().get(0);
+
+      assertEquals(
+          List.of(OwedTask.Timing.of(OwedTask.Kind.DEADLINE, LocalDate.of(2026, 6, 16))),
+          owedReturns(after));
+      assertEquals(Optional.of(LocalDate.of(2026, 6, 10)), due.firstDay());
+      assertTrue(due.message().endsWith("it had been extended to 12 June 2026."), due.message());
+    }
+
     @Test
     void so_a_longer_limit_excuses_nothing_that_was_late() {
       CaseScenario late = movedOn("Thu 11 Jun 2026 9:00", PathwayFixtures.rapidReview(14), story);

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.rule.Reason;
@@ -36,6 +37,12 @@ public record StepDeadline(
   public static final Reason DUE_DATE_NEEDED =
       Reason.input(
           "dueBy", "The policy’s due date has passed. Enter the date when the returns are due.");
+
+  /** In a message, separates an extension from the deadline that it replaced. */
+  static final String ORIGINAL = ". Original deadline: ";
+
+  private static final String MOVED =
+      ", when the case moved to this version of the policy. It would otherwise be ";
 
   /** The step that is due, and the rule that sets its time limit or target. */
   public record Requirement(
@@ -134,6 +141,22 @@ public record StepDeadline(
           blackoutDays,
           clocks,
           other);
+    }
+
+    private Basis withExtendedFrom(LocalDate original) {
+      return new Basis(
+          calculation,
+          opens,
+          openingWaived,
+          anchorSequence,
+          Optional.of(original),
+          requested,
+          missed,
+          first,
+          relaxed,
+          blackoutDays,
+          clocks,
+          shared);
     }
 
     private Basis withHistory(
@@ -431,7 +454,55 @@ public record StepDeadline(
 
   /** The same as {@link #succeeding}, where another version of the policy has set its date. */
   StepDeadline redatedFrom(StepDeadline was) {
+    boolean outlastsExtension =
+        was.extendedFrom().isPresent()
+            && extendedFrom().isEmpty()
+            && day().isPresent()
+            && SOONEST.compare(this, was) > 0;
+    if (outlastsExtension) {
+      String granted = LondonTime.format(was.day().orElseThrow());
+      return succeeding(was, was.basis.relaxed() || was.firstDay().equals(was.extendedFrom()))
+          .withRemark("Before the policy changed, it had been extended to " + granted + ".");
+    }
     return succeeding(was, was.basis.relaxed() || was.firstDay().equals(was.day()));
+  }
+
+  /** Returns an extended deadline whose original is the one that applied under another. */
+  StepDeadline withOriginalOf(StepDeadline applied) {
+    Optional<LocalDate> original = applied.extendedFrom().or(applied::day);
+    int at = message.indexOf(ORIGINAL);
+    if (at < 0 || original.isEmpty() || original.equals(extendedFrom())) {
+      return this;
+    }
+    int from = applied.extendedFrom().isPresent() ? applied.message.indexOf(ORIGINAL) : -1;
+    String why = from < 0 ? ORIGINAL + applied.message : applied.message.substring(from);
+    String missed =
+        basis
+            .missed()
+            .filter(day -> applied.basis.missed().isEmpty())
+            .map(day -> " " + missedText(day))
+            .orElse("");
+    return new StepDeadline(
+        requirement,
+        party,
+        basis.withExtendedFrom(original.get()),
+        dueBefore,
+        message.substring(0, at) + why + missed,
+        state,
+        met);
+  }
+
+  /** Returns an extended deadline whose original had passed when its case moved on this day. */
+  StepDeadline withOriginalOnMove(LocalDate day) {
+    String why = ORIGINAL + LondonTime.format(day) + MOVED;
+    return new StepDeadline(
+        requirement,
+        party,
+        basis.withExtendedFrom(day),
+        dueBefore,
+        message.replaceFirst(Pattern.quote(ORIGINAL), why),
+        state,
+        met);
   }
 
   /** Returns a deadline that keeps its date, although the work was counted afresh as another. */
@@ -466,10 +537,7 @@ public record StepDeadline(
    */
   StepDeadline postponedTo(LocalDate day, Instant now) {
     Instant end = new OnDate(day.plusDays(1)).start();
-    String why =
-        LondonTime.format(day)
-            + ", when the case moved to this version of the policy. It would otherwise be "
-            + message;
+    String why = LondonTime.format(day) + MOVED + message;
     StepDeadline postponed =
         new StepDeadline(requirement, party, basis, Optional.of(end), why, state, met);
     State open = now.isBefore(end) ? State.OPEN : State.OVERDUE;

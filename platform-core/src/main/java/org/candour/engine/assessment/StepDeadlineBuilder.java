@@ -368,8 +368,7 @@ record StepDeadlineBuilder(
         extended
             .filter(day -> calculated.closes().isPresent())
             .flatMap(day -> given)
-            .map(
-                extendedDate -> extendedDate.how() + ". Original deadline: " + calculated.message())
+            .map(extendedDate -> extendedDate.how() + StepDeadline.ORIGINAL + calculated.message())
             .orElseGet(
                 () ->
                     calculated.message() + extended.map(clock.calendar()::closedNotice).orElse(""));

@@ -1,6 +1,7 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -95,7 +96,8 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
     for (int at = 0; at < due.size(); at++) {
       StepDeadline is = due.get(at);
       if (pairs.containsKey(at)) {
-        all.add(carried(step.step(), pairs.get(at), is));
+        StepDeadline was = pairs.get(at);
+        all.add(carried(step.step(), was, withTrueOriginal(step.step(), was, is)));
       } else if (is.met().filter(met -> met.start().isBefore(moved())).isEmpty()) {
         all.add(notBeforeMove(is));
       }
@@ -114,6 +116,21 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
     return was.target() == is.target()
         && was.rule().national() == is.rule().national()
         && was.rule().level() == is.rule().level();
+  }
+
+  /** An extension replaced the date that applied then, whatever the new version would count. */
+  private StepDeadline withTrueOriginal(Step step, StepDeadline was, StepDeadline is) {
+    boolean sameDate = was.dueBefore().equals(is.dueBefore());
+    boolean sameWork =
+        was.isOpen() && step.recurrence().isEmpty() && is.anchorSequence() < move.sequence();
+    if (is.extendedFrom().isEmpty() || !(sameDate || sameWork)) {
+      return is;
+    }
+    if (was.extendedFrom().isPresent() || (!sameDate && hadPassed(was))) {
+      return is.withOriginalOf(was);
+    }
+    LocalDate day = move.happened().day();
+    return !sameDate && is.extendedFrom().get().isBefore(day) ? is.withOriginalOnMove(day) : is;
   }
 
   private StepDeadline carried(Step step, StepDeadline was, StepDeadline is) {
