@@ -87,7 +87,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
   static String hiddenFrom(ProtectionKey key) {
     return switch (key.type()) {
       case ADDRESS, HOUSE ->
-          "Agencies that did not give the address, and anyone who gets a download or a pack.";
+          "Agencies that did not give the address, and anyone who gets a download or a pack. Anyone who reads the whole case, such as a panel member, still sees it, even if they are an agency’s contact.";
       case DO_NOT_CONTACT -> "No one. Agencies see the mark beside the name.";
       case SAFETY_WARNING ->
           "Everyone except the business unit, the family contact and the reviewer.";

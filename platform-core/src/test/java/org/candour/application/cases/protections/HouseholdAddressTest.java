@@ -72,6 +72,7 @@ class HouseholdAddressTest {
     at.panel().onCase("manager", family.reference(), Commands.nameAgencies("schools"));
 
     assertThat(readByAgency(family)).containsExactly("2 Oak Road");
+    assertThat(family.rows().get(0).hiddenFrom()).contains("Anyone who reads the whole case");
 
     family.allow(ADDRESS, "Zephyrine Close");
     assertThat(readByAgency(family)).containsExactly("The Refuge, Zephyrine Close", "2 Oak Road");

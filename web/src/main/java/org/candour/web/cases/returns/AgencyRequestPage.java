@@ -117,7 +117,7 @@ public record AgencyRequestPage(
         ? ""
         : "Agencies will not see an address for "
             + Sentence.and(names)
-            + ". A hidden address is also withheld from your message.";
+            + ". A hidden address is also withheld from your message. But anyone who reads the whole case, such as a panel member, still sees it, even if they are an agency’s contact.";
   }
 
   /** Leaves out the questions that come only with an alternative to the usual, first, answer. */

@@ -307,7 +307,8 @@ class RequestPagesTest {
   @Test
   void warn_the_unit_whose_address_agencies_will_not_see() {
     assertThat(requestForm(withMother(true).view()))
-        .contains("Agencies will not see an address for Ann Reed.");
+        .contains("Agencies will not see an address for Ann Reed.")
+        .contains("anyone who reads the whole case, such as a panel member, still sees it");
     assertThat(requestForm(withMother(false).view())).doesNotContain("will not see an address");
   }
 
