@@ -54,6 +54,7 @@ import org.candour.web.common.form.Question;
 import org.candour.web.reviews.actions.StepPlanFields;
 import org.candour.web.reviews.documents.StepDocuments;
 import org.candour.web.reviews.reports.ReportSummary;
+import org.candour.web.reviews.reports.SendingForm;
 
 /**
  * The form for an action on a step: its questions, the submitted answers and the resulting command.
@@ -209,6 +210,7 @@ final class StepForm {
               + HandoverContent.describe(step)
               + ", without names.");
     }
+    SendingForm.closingWarning(view, reviewStatus, step).ifPresent(notes::add);
     notes.addAll(byMembers().explanation());
     return new StepPage.Briefing(
         step.owner().name(),

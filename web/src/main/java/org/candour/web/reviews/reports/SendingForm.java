@@ -2,10 +2,16 @@ package org.candour.web.reviews.reports;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -25,6 +31,7 @@ public record SendingForm(ReportSending sending) {
   /**
    * The form's view model.
    *
+   * @param closes see {@link #closingWarning}; empty if there is none
    * @param stepHref the step's own page, if it needs more than this form asks; otherwise empty
    * @param answeredNo the questions that the report does not answer
    */
@@ -32,6 +39,7 @@ public record SendingForm(ReportSending sending) {
       String address,
       String alsoTold,
       String recordedAs,
+      String closes,
       String stepHref,
       List<Question> questions,
       List<String> answeredNo) {}
@@ -43,6 +51,7 @@ public record SendingForm(ReportSending sending) {
         report.template().address().orElse(""),
         Sentence.and(sending.alsoTold()),
         sending.step().doneName(),
+        closingWarning(report.caseView(), report.review(), sending.step()).orElse(""),
         sending.step().needsOnlyAnswers()
             ? ""
             : CaseHeader.stepsUrl(caseUrl, report.review().review())
@@ -50,6 +59,27 @@ public record SendingForm(ReportSending sending) {
                 + "?manual=true",
         Question.all(sending.questions(), form),
         sending.answeredNo().stream().map(question -> question.field().label()).toList());
+  }
+
+  /** Says whose requests for a return a step will close, if it is one that sends the report. */
+  public static Optional<String> closingWarning(CaseView view, ReviewStatus review, Step step) {
+    if (review.type().report().filter(report -> report.sentAt().contains(step.id())).isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> agencies =
+        review.steps().stream()
+            .filter(StepStatus::owedAfterDecision)
+            .flatMap(status -> status.awaited().stream())
+            .distinct()
+            .map(view.framework().register()::agencyName)
+            .sorted(NameComparator.UK)
+            .toList();
+    return agencies.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Recording the report as sent will close the request for a return from "
+                + Sentence.and(agencies)
+                + ". This includes any return that is not yet due.");
   }
 
   FormFlow checking(FormFlow flow) {

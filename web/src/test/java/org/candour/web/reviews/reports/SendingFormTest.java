@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.reports.ReportOpening;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
@@ -14,13 +15,34 @@ import org.candour.engine.reports.ReportStatus;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.steps.OutstandingReturnsWarning;
 import org.candour.web.common.form.FormView;
 import org.junit.jupiter.api.Test;
 
 class SendingFormTest {
   @Test
   void names_everyone_whom_the_step_tells_and_what_it_records() {
-    var view = CasePageFixture.overturned().view();
+    assertThat(form(CasePageFixture.overturned().view(), "ofsted-and-panel-told"))
+        .contains("also notify Ofsted.", "recorded as “Ofsted and the national panel notified”");
+  }
+
+  @Test
+  void names_the_agencies_whose_requests_it_will_close() {
+    var fixture = CasePageFixture.withStep("stockport", "chair-decision").advance();
+    String sending = "ofsted-and-panel-told";
+    assertThat(form(fixture.view(), sending)).doesNotContain("will close");
+
+    fixture.decide("panel-decision", "scr-consideration");
+    var owing = OutstandingReturnsWarning.of(fixture.view());
+
+    assertThat(owing).isNotEmpty();
+    assertThat(form(fixture.view(), sending).lines().filter(line -> line.contains("will close")))
+        .singleElement()
+        .asString()
+        .contains(owing.stream().map(name -> name.replace("'", "&#39;")).toList());
+  }
+
+  private static String form(CaseView view, String stepId) {
     var review = view.assessment().reviews().get(0);
     var template = review.type().report().orElseThrow();
     var status = ReportStatus.of(review.review(), view.history());
@@ -38,12 +60,10 @@ class SendingFormTest {
             false,
             text,
             signers);
-    var step = review.type().step("ofsted-and-panel-told").orElseThrow();
+    var step = review.type().step(stepId).orElseThrow();
     var forms = List.of(SendingForm.view(new ReportSending(report, step), FormView.empty()));
     var page = RecordCopy.with(ReportPage.of(report, FormView.empty()), "stage", "SIGNED");
 
-    assertThat(
-            TestPageRenderer.rendered("reports/report.vm", RecordCopy.with(page, "sending", forms)))
-        .contains("also notify Ofsted.", "recorded as “Ofsted and the national panel notified”");
+    return TestPageRenderer.rendered("reports/report.vm", RecordCopy.with(page, "sending", forms));
   }
 }
