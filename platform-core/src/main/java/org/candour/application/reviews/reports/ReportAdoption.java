@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
@@ -14,13 +16,36 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.ReportStatus;
 
 /**
  * Adds a report's own recommendations to the action plan when it is signed off. The plan has more
  * readers than the report, so one that the name check would stop is adopted by its number alone.
  */
 record ReportAdoption(CommandContext context, RequestContext.OpenedCase opened, ReportView report) {
+  private static final String NOT_REPEATED =
+      ". It is not repeated here, because it may identify someone or quote restricted words.";
+
+  /** Returns the words that a reference stood for when it was adopted; empty for any other text. */
+  static Optional<Value> referredTo(CaseView view, ActionPlan.Recommendation made) {
+    String text = made.text().displayText();
+    if (!made.fromReport() || !text.endsWith(NOT_REPEATED)) {
+      return Optional.empty();
+    }
+    List<JournalEntry> before =
+        view.history().stream().filter(entry -> entry.sequence() < made.sequence()).toList();
+    List<Value> listed = ReportStatus.of(made.review(), before).recommendations();
+    RestrictedWords restricted = RestrictedContent.in(view.history()).words();
+    return IntStream.range(0, listed.size())
+        .filter(index -> text.startsWith(pointer(index + 1)))
+        .mapToObj(listed::get)
+        .filter(Value.Text.class::isInstance)
+        .<Value>map(words -> new Value.Text(restricted.withholdFrom(words.displayText())))
+        .findFirst();
+  }
 
   /** Returns an event for each recommendation that the plan has never had in the same words. */
   List<JournalEvent> events() {
@@ -65,11 +90,11 @@ record ReportAdoption(CommandContext context, RequestContext.OpenedCase opened, 
   }
 
   private String reference(int position) {
-    return "See recommendation "
-        + position
-        + " in the "
-        + report.template().nameInSentence()
-        + ". It is not repeated here, because it may identify someone or quote restricted words.";
+    return pointer(position) + report.template().nameInSentence() + NOT_REPEATED;
+  }
+
+  private static String pointer(int position) {
+    return "See recommendation " + position + " in the ";
   }
 
   private Recommended adopted(int number, String text) {

@@ -69,6 +69,19 @@ public record ReportView(
         && ReportAccess.isUnrestricted(review, view.papers(), view.unseen());
   }
 
+  /**
+   * Returns a recommendation's text for a page of its case. Someone who may read the report gets
+   * the words of one that was adopted by its number alone, so the result must not be stored or
+   * exported.
+   */
+  public static Value wordsOf(CaseView view, ActionPlan.Recommendation made) {
+    return view.assessment()
+        .review(made.review())
+        .filter(review -> isAvailable(view, review))
+        .flatMap(review -> ReportAdoption.referredTo(view, made))
+        .orElse(made.text());
+  }
+
   private static boolean wasBegun(CaseView view, ReviewStatus review) {
     return view.history().stream()
         .anyMatch(

@@ -112,6 +112,12 @@ class ReportAdoptionTest {
 
     assertThat(adopted().get(0)).isEqualTo(AUDIT);
     assertThat(adopted().get(1)).startsWith("See recommendation 2 in the").doesNotContain("Zinnia");
+
+    var made = at.caseView().assessment().plan().recommendations().get(1);
+    var agency = at.casework().cases().view(at.user("officer"), at.decided().reference());
+    assertThat(ReportView.wordsOf(at.caseView(), made).displayText())
+        .isEqualTo("The school should support Zinnia Quarrender.");
+    assertThat(ReportView.wordsOf(agency.orElseThrow(), made)).isEqualTo(made.text());
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ListedAction;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.application.reviews.actions.WholePlan;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.Provenance;
@@ -106,7 +107,7 @@ public record ActionPlanPage(
       parts.add(
           new Part(
               title,
-              part.text()
+              ReportView.wordsOf(view, recommendation).displayText()
                   + recommendation.how().map(how -> " How: " + how.displayText()).orElse(""),
               lines(part.actions(), today),
               proposedActions(proposals, id),

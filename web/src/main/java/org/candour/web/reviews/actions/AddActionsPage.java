@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ProposalEvent;
@@ -117,7 +118,7 @@ public record AddActionsPage(
                         option(
                             made.recommendation(),
                             ActionView.number(made.recommendation()),
-                            made.text())),
+                            ReportView.wordsOf(view, made))),
             proposals.all().stream()
                 .filter(ProposalEvent.RecommendationProposed.class::isInstance)
                 .map(

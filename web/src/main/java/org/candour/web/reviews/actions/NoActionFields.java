@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 import org.candour.engine.assessment.ActionPlan;
@@ -19,9 +21,10 @@ public record NoActionFields(String number, String text, String recommendation) 
   private static final List<Response> RESPONSES =
       List.of(Response.NOT_ACCEPTED, Response.MET_ANOTHER_WAY);
 
-  static NoActionFields of(ActionPlan.Recommendation recommendation) {
+  static NoActionFields of(CaseView view, ActionPlan.Recommendation recommendation) {
     String id = recommendation.recommendation();
-    return new NoActionFields(ActionView.number(id), recommendation.text().displayText(), id);
+    return new NoActionFields(
+        ActionView.number(id), ReportView.wordsOf(view, recommendation).displayText(), id);
   }
 
   public String responseName() {

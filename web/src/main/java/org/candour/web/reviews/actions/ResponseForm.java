@@ -10,6 +10,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
@@ -85,6 +86,10 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
     return new FormPage(
         "actions/response.vm",
         CaseHeader.subpage(view, heading),
-        new View(frame, recommendation.text().displayText(), RESPONSES, replacements()));
+        new View(
+            frame,
+            ReportView.wordsOf(view, recommendation).displayText(),
+            RESPONSES,
+            replacements()));
   }
 }

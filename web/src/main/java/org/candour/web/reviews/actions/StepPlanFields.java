@@ -82,7 +82,7 @@ public record StepPlanFields(CaseView view, String review, Step step, FormData d
   public List<NoActionFields> unanswered() {
     return step.items().fills(StepItems.Makes.ACTIONS)
         ? view.assessment().plan().ofReview(review).unanswered().stream()
-            .map(NoActionFields::of)
+            .map(made -> NoActionFields.of(view, made))
             .toList()
         : List.of();
   }

@@ -43,10 +43,12 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.TimeRequest;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -129,6 +131,54 @@ class ActionPagesTest {
             ActionPlanPage.of(view, List.of(), Optional.empty(), Optional.empty(), TODAY));
     assertTrue(html.contains("/reviews/review-1/report\""), html);
     assertTrue(html.contains("The action plan is empty."), html);
+  }
+
+  @Test
+  void give_the_words_of_a_recommendation_adopted_by_number_only_to_a_reader_of_the_report() {
+    String words = "Hannah Frost says that notices should be shared.";
+    String reference =
+        "See recommendation 1 in the report. It is not repeated here, because it may identify someone or quote restricted words.";
+    CasePageFixture fixture = CasePageFixture.rapidReview();
+    var report = fixture.type.report().orElseThrow();
+    var section = report.sections().stream().filter(report::listsRecommendations).findFirst();
+    CaseView view =
+        fixture
+            .with(
+                new ReportSectionSaved(
+                    "review-1",
+                    section.orElseThrow().id(),
+                    Map.of(ReportSectionSaved.RECOMMENDATION + 1, new Value.Text(words))))
+            .with(
+                new Recommended(
+                    "recommendation-1",
+                    "review-1",
+                    Optional.empty(),
+                    Map.of(
+                        Recommended.TEXT,
+                        new Value.Text(reference),
+                        Recommended.FROM_REPORT,
+                        new Value.YesNo(true))))
+            .view();
+    CaseView limited =
+        RecordCopy.with(
+            view,
+            "restrictions",
+            RecordCopy.with(view.restrictions(), "limited", Set.of("review-1")));
+
+    assertThat(recommendationPages(view)).allSatisfy(html -> assertThat(html).contains(words));
+    assertThat(recommendationPages(limited))
+        .allSatisfy(
+            html -> assertThat(html).contains("See recommendation 1").doesNotContain(words));
+  }
+
+  private static List<String> recommendationPages(CaseView view) {
+    var made = view.assessment().plan().recommendations().get(0);
+    return List.of(
+        rendered(
+            "actions/plan.vm",
+            ActionPlanPage.of(view, List.of(), Optional.empty(), Optional.empty(), TODAY)),
+        TestPageRenderer.html(new ResponseForm(view, made).flow().show()),
+        AddActionsPage.of(view, List.of(), List.of(), formData()).recommendations().get(0).label());
   }
 
   @Test
