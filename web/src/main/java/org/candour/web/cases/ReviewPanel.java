@@ -58,7 +58,8 @@ public record ReviewPanel(
   /**
    * The outstanding steps.
    *
-   * @param stage the name of the current stage; empty if there is none
+   * @param stage the name of the current stage; empty if there is none, or the reader cannot know
+   *     it
    * @param rows those that can be worked on or planned, or that already have a due date
    */
   public record Steps(String stage, List<StepRow> rows) {}
@@ -144,7 +145,9 @@ public record ReviewPanel(
         rows.add(row);
       }
     }
-    return new Steps(stage.map(ReviewStage::name).orElse(""), rows);
+    // The few steps that a limited reader sees do not show how far the review has come.
+    String name = view.reads(review.review()) ? stage.map(ReviewStage::name).orElse("") : "";
+    return new Steps(name, rows);
   }
 
   /** One that waits only for a fact is listed, because the reader may be able to supply it. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.CommentCommand;
@@ -48,10 +49,13 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.steps.DecisionPages;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
+import org.candour.web.reviews.commission.ReviewerPanel;
+import org.candour.web.reviews.reporttab.ReportTabPage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -188,6 +192,26 @@ class FactCheckTest {
     Page page = CaseHeader.subpage(all.caseView(), view.name());
     return RenderedPages.render(
         "documents/document.vm", page, view, new FormView(data, List.of(), ""));
+  }
+
+  private String reportTab(String person) {
+    CaseView view = documents(person).caseView();
+    DocumentCard card = DocumentCard.of(view, view.assessment().reviews().get(0), report(person));
+    ReportTabPage tab =
+        new ReportTabPage(
+            CaseHeader.of(view, "/report"),
+            "",
+            List.of(new ReportTabPage.Review("", List.of(), List.of(card))),
+            ReviewerPanel.of(
+                review.casework.commissions().view(review.user(person), reference).orElseThrow()),
+            List.of(),
+            "");
+    return RenderedPages.render("reporttab/report.vm", CaseHeader.subpage(view, "Report"), tab);
+  }
+
+  private String stage(String person) {
+    CaseView view = review.view(review.user(person), reference);
+    return new CasePageFactory(view).steps("").reviews().get(0).steps().stage();
   }
 
   private List<Task.Kind> tasks(String person) {
@@ -335,6 +359,35 @@ class FactCheckTest {
     assertRefused(comment("sue", 2, "Too late."), "no longer open");
     assertThat(page("sue", FormData.empty().with("text", "Too late.")))
         .contains("has not been sent", "Too late.");
+  }
+
+  @Test
+  void tells_an_agency_only_what_is_true_of_a_report_that_it_can_no_longer_read() {
+    assertThat(reportTab("rae")).contains("Not attached yet");
+    long file = review.attachReport("Child A was seven.");
+    done(send("mo", 1, "school"));
+    done(review.record("rae", doStep("write"), NOW));
+    assertThat(stage("mo")).isNotEmpty();
+    assertThat(stage("sue")).isEmpty();
+    review.signOff("whole");
+    done(review.record("mo", doStep("notice"), NOW));
+    review.confirmed("Child A", file);
+    review.waitDays(7);
+    done(review.publicPage.turn(mo, true));
+    assertThat(reportTab("sue"))
+        .contains("No version is shared with you at present.")
+        .doesNotContain("Not attached", "Published");
+
+    done(review.publish(true, ""));
+    assertThat(reportTab("sue"))
+        .contains("Published.", "/releases/" + review.publicRow().id())
+        .doesNotContain("No version");
+
+    done(review.publicPage.turn(mo, false));
+    assertThat(reportTab("sue")).doesNotContain("/releases/");
+    done(review.publicPage.turn(mo, true));
+    done(review.withdraw(true));
+    assertThat(reportTab("sue")).doesNotContain("Published", "/releases/");
   }
 
   @Test

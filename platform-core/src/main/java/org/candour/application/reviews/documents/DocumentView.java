@@ -18,6 +18,7 @@ import org.candour.engine.documents.DocumentVersion;
  *     longer read them
  * @param mayManage whether the user may attach a version, circulate it and answer comments
  * @param toCommentOn the versions on which the user may comment, oldest first
+ * @param publicRelease the id of its publication, while anyone can read that on the public page
  */
 public record DocumentView(
     String review,
@@ -28,7 +29,8 @@ public record DocumentView(
     Set<Integer> replaced,
     FactCheckView factCheck,
     boolean mayManage,
-    List<Integer> toCommentOn) {
+    List<Integer> toCommentOn,
+    Optional<String> publicRelease) {
 
   /** The sign-off status of a version. */
   public enum Status {

@@ -13,8 +13,10 @@ import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
@@ -26,6 +28,7 @@ import org.candour.engine.documents.DocumentRoles;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.FactChecks;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -140,7 +143,22 @@ final class DocumentsViewBuilder {
             .collect(Collectors.toSet()),
         factCheck,
         mayManage,
-        writable ? toCommentOn(comments, roles, factCheck) : List.of());
+        writable ? toCommentOn(comments, roles, factCheck) : List.of(),
+        publicRelease(review, document));
+  }
+
+  private Optional<String> publicRelease(ReviewStatus review, ReviewDocument document) {
+    return review.type().steps().stream()
+        .filter(
+            step ->
+                PublicationRules.of(step)
+                    .flatMap(PublicationRules::document)
+                    .equals(Optional.of(document.id())))
+        .map(step -> ReleaseStatus.of(review.review(), step.id(), opened.journal().entries()))
+        .filter(status -> status.live().filter(ReleaseStatus.Edition::isPublic).isPresent())
+        .flatMap(status -> status.id().stream())
+        .findFirst()
+        .filter(id -> PublicPageService.isOn(request.partnership(), request.tx()));
   }
 
   /** A comment stays answered for a reader who cannot read the answer. */
