@@ -425,6 +425,24 @@ class FactCheckTest {
   }
 
   @Test
+  void prints_in_a_pack_a_comment_that_had_no_answer() {
+    review.attachReport("A draft.");
+    done(send("mo", 1, "police", "school"));
+    done(comment("pat", 1, "We were never told."));
+    done(comment("sue", 1, ""));
+
+    PackTarget target = makePack();
+    String pack = pack("mo", target);
+    assertThat(pack)
+        .containsSubsequence("final.txt", "We were never told.", "Not answered when")
+        .doesNotContain("Comment from Hill School");
+    assertThat(pack("sue", target)).doesNotContain("never told", "Police");
+
+    answer("We were never told.", true, "Corrected.");
+    assertThat(pack("mo", target)).isEqualTo(pack);
+  }
+
+  @Test
   void keeps_from_a_pack_the_restricted_words_that_an_objection_quotes() {
     done(
         review.record(

@@ -154,7 +154,7 @@ record PackParts(PackContent content, List<String> keys, Map<String, PackedPart>
     return switch (part.kind()) {
       case RETURN -> "Returns";
       case RECORD -> "Other records";
-      case COMMENT -> "Comments that were not accepted";
+      case COMMENT -> "Comments not accepted or not answered";
 
       case GENOGRAM, CHRONOLOGY -> "Family and chronology";
       case AGENDA, SUMMARY, REFERRAL, PAPER, FILE -> "";

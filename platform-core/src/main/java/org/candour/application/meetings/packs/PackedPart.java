@@ -44,7 +44,7 @@ record PackedPart(
     CHRONOLOGY,
     PAPER,
     FILE,
-    /** A comment that was not accepted, which follows its document. */
+    /** A comment that was not accepted or not answered, which follows its document. */
     COMMENT
   }
 

@@ -10,22 +10,28 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.validation.Journal;
 
-/** Builds a part for each comment on a document that its author did not accept. */
+/**
+ * Builds a part for each comment on a document that its author did not accept, or has not answered.
+ */
 record RejectedCommentParts(PackReviewSnapshot snapshot) {
   /** Returns those that there were when the pack was created, oldest first. */
   List<PackedPart> of(ReviewDocument document) {
     Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
     Comments comments = new Comments(snapshot.review().review(), document.id(), journal.known());
     return comments.all().stream()
-        .filter(Comments.Comment::wasRejected)
+        .filter(comment -> comment.wasRejected() || comment.awaitsAnswer())
         .filter(comment -> snapshot.view().showsAnswers(comment.entry().sequence()))
         .map(comment -> part(document, comment))
         .toList();
   }
 
   private PackedPart part(ReviewDocument document, Comments.Comment comment) {
-    Comments.Reply reply = comment.reply().orElseThrow();
-    Set<Long> sources = Set.of(comment.entry().sequence(), reply.entry().sequence());
+    long sequence = comment.entry().sequence();
+    Set<Long> sources =
+        comment
+            .reply()
+            .map(reply -> Set.of(sequence, reply.entry().sequence()))
+            .orElse(Set.of(sequence));
     boolean withdrawn = sources.stream().anyMatch(snapshot.takenBack()::contains);
     List<Row> rows = new ArrayList<>();
     if (withdrawn) {
@@ -36,9 +42,10 @@ record RejectedCommentParts(PackReviewSnapshot snapshot) {
       }
       rows.add(snapshot.row("Comment", comment.text()));
       rows.add(
-          snapshot.row(
-              "Why it was not accepted",
-              reply.text().isEmpty() ? "This answer is withheld from this copy." : reply.text()));
+          comment
+              .reply()
+              .map(this::rejection)
+              .orElseGet(() -> snapshot.row("Answer", "Not answered when this pack was created.")));
     }
     String title =
         "Comment%s on version %d of “%s”"
@@ -56,5 +63,11 @@ record RejectedCommentParts(PackReviewSnapshot snapshot) {
             withdrawn ? PackedPart.WITHDRAWN : PackedPart.compiled(passages),
             passages)
         .as(PackedPart.Kind.COMMENT);
+  }
+
+  private Row rejection(Comments.Reply reply) {
+    return snapshot.row(
+        "Why it was not accepted",
+        reply.text().isEmpty() ? "This answer is withheld from this copy." : reply.text());
   }
 }

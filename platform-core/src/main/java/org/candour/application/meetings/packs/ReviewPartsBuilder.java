@@ -100,7 +100,7 @@ record ReviewPartsBuilder(
     return parts;
   }
 
-  /** Puts the comments that were not accepted after their document, or last if it is missing. */
+  /** Puts the rejected and unanswered comments after their document, or last if it is missing. */
   private void addComments(List<PackedPart> parts, ReviewDocument document) {
     List<PackedPart> comments = new RejectedCommentParts(snapshot).of(document);
     if (!comments.isEmpty()) {
