@@ -23,6 +23,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
@@ -42,7 +43,8 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   /**
    * One requirement.
    *
-   * @param step the step that meets it; empty for a document, a hold or a waiting period
+   * @param step the step that meets it; empty for a document, its comments, a hold or a waiting
+   *     period
    */
   public record Item(String name, State state, String detail, Optional<String> step, Rule rule) {}
 
@@ -51,6 +53,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     return Stream.of(
             holds(caseFile, facts).stream(),
             files.required(answer).stream().map(document -> document(document, files)),
+            unansweredComments(caseFile).stream(),
             review.stepsAsDrawn().stream().filter(this::isListed).map(this::item),
             step.due().stream().flatMap(this::waitingPeriods))
         .flatMap(items -> items)
@@ -91,6 +94,20 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
         && comesFirst(other)
         && other.step() instanceof Step.Obligation duty
         && duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance);
+  }
+
+  private Optional<Item> unansweredComments(CaseFile caseFile) {
+    ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
+    return report()
+        .filter(document -> Comments.on(documents, document.id()).unanswered() > 0)
+        .map(
+            document ->
+                new Item(
+                    "Answer the comments on “" + document.name() + "”",
+                    State.ALSO_OWED,
+                    "At least one comment has no answer. You can still publish.",
+                    Optional.empty(),
+                    document.question().rule().orElse(document.step().rule())));
   }
 
   private Item hold(String name, String detail) {

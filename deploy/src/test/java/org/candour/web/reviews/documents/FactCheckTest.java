@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.REVIEW;
 import static org.candour.deploy.fixture.Commands.assertRefused;
+import static org.candour.deploy.fixture.Commands.because;
 import static org.candour.deploy.fixture.Commands.doStep;
 import static org.candour.deploy.fixture.Commands.doStepFor;
 import static org.candour.deploy.fixture.Commands.done;
@@ -27,6 +28,7 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.QuestionCommand;
@@ -456,6 +458,29 @@ class FactCheckTest {
 
     review.restrict(mo, reference, "returns", "police", "known");
     assertThat(pack("rae", target)).contains("It is outside the terms.").doesNotContain("towpath");
+  }
+
+  @Test
+  void mentions_an_unanswered_comment_before_publication_without_stopping_it() {
+    long file = review.attachReport("Child A was seven.");
+    done(send("mo", 1, "police"));
+    done(comment("pat", 1, "We came on Tuesday."));
+    answer("We came on Tuesday.", true, "Corrected the day.");
+    done(review.record("rae", doStep("write"), NOW));
+    String mention = "Answer the comments on “Review report”";
+    assertThat(review.release().checklist().toString()).doesNotContain(mention);
+
+    done(comment("pat", 1, "We were never told."));
+    var decide = new DecisionCommand.Decide(REVIEW, "sign", "whole", Map.of());
+    done(review.record("dee", decide, because("It changes nothing.")));
+    done(review.record("mo", doStep("notice"), NOW));
+    review.confirmed("Child A", file);
+    for (String person : List.of("mo", "sam")) {
+      assertThat(review.view(person).releases().get(0).checklist().toString()).contains(mention);
+    }
+    review.waitDays(7);
+    done(review.publicPage.turn(mo, true));
+    done(review.publish(true, ""));
   }
 
   @Test
