@@ -6,7 +6,7 @@ import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.web.reviews.publication.PublicationUrls;
+import org.candour.web.common.Urls;
 
 /**
  * One document of a review, with its status.
@@ -34,7 +34,8 @@ public record DocumentCard(
         withoutFile(view, review, document),
         document
             .publicRelease()
-            .map(id -> PublicationUrls.publicRelease(view.caller().user().partnership(), id))
+            .map(
+                id -> Urls.of("public", view.caller().user().partnership().value(), "releases", id))
             .orElse(""),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))

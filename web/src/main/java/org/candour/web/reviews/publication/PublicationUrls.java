@@ -11,7 +11,7 @@ import org.candour.web.cases.ReviewUrls;
 import org.candour.web.common.Urls;
 
 /** The URLs of the publication pages. */
-public final class PublicationUrls {
+final class PublicationUrls {
   private PublicationUrls() {}
 
   static String page(CaseView view) {
@@ -46,7 +46,7 @@ public final class PublicationUrls {
     return Urls.of("public", partnership.value());
   }
 
-  public static String publicRelease(PartnershipId partnership, String id) {
+  static String publicRelease(PartnershipId partnership, String id) {
     return site(partnership) + Urls.of("releases", id);
   }
 }
