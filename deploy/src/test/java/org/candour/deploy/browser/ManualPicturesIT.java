@@ -8,7 +8,6 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Month;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,8 +18,6 @@ import org.apache.pdfbox.rendering.PDFRenderer;
 import org.assertj.core.api.SoftAssertions;
 import org.candour.deploy.launch.MailingDemo;
 import org.candour.deploy.launch.Polling;
-import org.candour.deploy.launch.TestClock;
-import org.candour.domain.time.ReportPeriod;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +47,7 @@ class ManualPicturesIT extends BrowserTest {
       BrowserUser manager = signedIn(page, "mk-together", "Grace Adeyemi");
       ofThePartnership(manager);
       ofACase(manager);
-      ofTheAnnualReport();
+
       ofARefusal();
       ofAReport();
       ofOtherRoles();
@@ -97,11 +94,13 @@ class ManualPicturesIT extends BrowserTest {
     take(README + "refusal", "DU-C-01", DESKTOP, 900);
   }
 
-  private void ofAReport() {
+  private void ofAReport() throws IOException {
     signedIn(page, "dudley", "Marie Lennox").open("/work");
     follow("Sign off the");
     take(HELP + "report-sign-off", "Sign off the report", DESKTOP, 900);
     String report = page.url();
+    ofItsPaper(page.locator("a:text-is('Report (PDF)')").getAttribute("href"));
+
     BrowserUser author = signedIn(page, "dudley", "Angela Dunn");
     page.navigate(report);
     followTo("/report/sections/");
@@ -121,17 +120,15 @@ class ManualPicturesIT extends BrowserTest {
     take(HELP + "agency-request", "What we need", PHONE, 1050);
   }
 
-  /** Shows the cover, the year in brief and a page with charts, side by side. */
-  private void ofTheAnnualReport() throws IOException {
-    String year = ReportPeriod.containing(TestClock.today(), Month.APRIL, 12).previous().id();
-    String url = "/p/mk-together/reports/annual-safeguarding-report/" + year + "/download/pdf";
+  /** Shows a report's first three pages, side by side. */
+  private void ofItsPaper(String url) throws IOException {
     List<BufferedImage> sheets = new ArrayList<>();
     try (PDDocument report = Loader.loadPDF(page.request().get(url).body())) {
-      for (int index : List.of(0, 1, 3)) {
+      for (int index : List.of(0, 1, 2)) {
         sheets.add(new PDFRenderer(report).renderImageWithDPI(index, 72));
       }
     }
-    Path file = fileFor(README + "annual-report");
+    Path file = fileFor(README + "report");
     Files.createDirectories(file.getParent());
     ImageIO.write(sideBySide(sheets), "png", file.toFile());
   }
