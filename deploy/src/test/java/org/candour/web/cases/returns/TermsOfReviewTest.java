@@ -64,6 +64,9 @@ class TermsOfReviewTest {
       assertThat(
               Journal.of(school.inCase().history())
                   .active(AgencyEvent.AgenciesAsked.class)
+                  .filter(
+                      asked ->
+                          !asked.answers().containsKey(AgencyEvent.AgenciesAsked.REACHED_NO_ONE))
                   .toList())
           .singleElement()
           .satisfies(

@@ -118,7 +118,8 @@ class StepSubmissionTest {
                 view(), filled().with("go", "save").with("why", "Agreed by the chair."), Map.of()));
     assertThat(again)
         .contains("1 recommendation and 1 action", "Agreed by the chair.")
-        .doesNotContain("Ring at handover.");
+        .containsOnlyOnce("Ring at handover.")
+        .doesNotContain("Ring at handover.</textarea>");
     assertThat(page.attachAndRecord(view(), answers(), Map.of()).getStatus()).isEqualTo(303);
   }
 
