@@ -124,7 +124,9 @@ record FormFiller(Story story, InstantSource clock, Supplier<String> outsider, b
     boolean ofRelative =
         Form.of(birth.first()).questions().stream()
             .anyMatch(question -> question.label().equals("Relationship"));
-    return story.age() + (ofRelative ? GENERATION : 0);
+    // A second subject is asked their relationship too.
+    boolean ofSubject = birth.first().root().select("h1").text().contains("Who is it about?");
+    return story.age() + (ofRelative && !ofSubject ? GENERATION : 0);
   }
 
   private String text(Question question, String told) {
