@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.candour</groupId>
     <artifactId>candour</artifactId>
-    <version>1.2.0</version>
+    <version>1.3.0</version>
   </parent>
 
   <artifactId>web</artifactId>
