@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.EndorsementOutcome;
@@ -23,6 +27,8 @@ import org.candour.engine.assessment.StepDeadline;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Linked deadlines move together")
 class LinkedDeadlinesTest {
@@ -46,7 +52,11 @@ class LinkedDeadlinesTest {
     }
 
     private static Step decision() {
-      TimeLimit last = within("NS-H-51", 15);
+      return decision(15);
+    }
+
+    private static Step decision(int days) {
+      TimeLimit last = within("NS-H-51", days);
       return new Step.Decision(
           "decide",
           "What follows",
@@ -87,13 +97,17 @@ class LinkedDeadlinesTest {
     }
 
     private static Step outcome() {
+      return outcome(16);
+    }
+
+    private static Step outcome(int days) {
       return PathwayFixtures.duty(
               "pass-on",
               "Pass it on",
               "NS-D-51",
               PathwayFixtures.MANAGER,
               PathwayFixtures.after("answer"))
-          .by(within("NS-H-53", 16))
+          .by(within("NS-H-53", days))
           .step();
     }
 
@@ -110,6 +124,49 @@ class LinkedDeadlinesTest {
               .startsWith(
                   "Moved to 27 March 2026, because “What follows” was extended. Original"
                       + " deadline: 20 March 2026"));
+    }
+
+    /** Returns a case under the first policy, once one with these limits is in force. */
+    private CaseScenario superseded(int decide, int passOn) {
+      CaseScenario story = CaseScenario.referredWith(before(), decision(), answer(), outcome());
+      Framework first = story.caseFile().frameworks().version(1).orElseThrow();
+      Framework second =
+          Northshire.withSteps(before(), decision(decide), answer(), outcome(passOn))
+              .withVersion(2, day("Wed 4 Mar 2026"));
+      return story.under(new FrameworkHistory(List.of(first, second))).on("Thu 5 Mar 2026 9:00");
+    }
+
+    private static CaseScenario extend(CaseScenario story) {
+      return story
+          .by(PeopleFixtures.DIRECTOR)
+          .does(extended("decide", "NS-H-51", "Mon 30 Mar 2026"));
+    }
+
+    private static CaseScenario move(CaseScenario story) {
+      return story.by(PeopleFixtures.MANAGER).does(new CaseMigrated(2, Set.of("r1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10,16", "10,11", "18,16", "25,16"})
+    void gives_a_later_step_a_date_that_a_move_does_not_shift(int decide, int passOn) {
+      StepDeadline due = move(extend(superseded(decide, passOn))).due("pass-on", "NS-H-53");
+
+      assertEquals(Optional.of(day("Tue 31 Mar 2026")), due.day());
+      assertEquals(Optional.of(day("Tue 24 Mar 2026")), due.extendedFrom());
+    }
+
+    @Test
+    void is_not_added_to_a_new_limit_that_outlasts_it() {
+      assertEquals(
+          Optional.of(day("Thu 2 Apr 2026")),
+          move(extend(superseded(15, 23))).due("pass-on", "NS-H-53").day());
+    }
+
+    @Test
+    void after_a_move_counts_from_the_new_limits() {
+      assertEquals(
+          Optional.of(day("Wed 1 Apr 2026")),
+          extend(move(superseded(10, 12))).due("pass-on", "NS-H-53").day());
     }
 
     @Test

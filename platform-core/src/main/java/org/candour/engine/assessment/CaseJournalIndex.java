@@ -216,6 +216,16 @@ public final class CaseJournalIndex {
         : reviews.getOrDefault(chain().first(review.id()), review).opening();
   }
 
+  /** Returns a review's type as it was at one of its entries; empty unless it has moved since. */
+  Optional<ReviewType> formerType(ReviewJournalIndex review, long entry) {
+    return review
+        .moved()
+        .filter(move -> move.sequence() > entry)
+        .flatMap(move -> journal.find(entry))
+        .flatMap(known -> frameworks.version(known.entry().metadata().framework()))
+        .flatMap(version -> version.pathway(review.type()));
+  }
+
   public ReviewChain chain() {
     if (chain == null) {
       chain = ReviewChain.in(journal);

@@ -2,6 +2,7 @@ package org.candour.engine.assessment;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
@@ -50,7 +51,7 @@ record ExtensionCalculator(
                 first.limits().stream()
                     .filter(other -> other.extension().isPresent() && !other.equals(limit))
                     .filter(other -> sharesAnchor(other, limit))
-                    .flatMap(other -> with(first, other, limit).stream()));
+                    .flatMap(other -> with(first, other, step, limit).stream()));
   }
 
   private static boolean sharesAnchor(TimeLimit first, TimeLimit second) {
@@ -59,21 +60,38 @@ record ExtensionCalculator(
         && first.shape().anchors().equals(second.shape().anchors());
   }
 
-  /** Moves the limit by as many working days as the other one was extended. */
-  private Optional<ExtendedDate> with(Step first, TimeLimit other, TimeLimit limit) {
-    Optional<LocalDate> extended = review.extendedTo(first.id(), other.rule().id().value(), before);
-    if (extended.isEmpty()) {
+  /**
+   * Moves the limit by as many working days as the other one was extended. Both are read as they
+   * were then, so that a move to another version does not change the date that was given.
+   */
+  private Optional<ExtendedDate> with(Step first, TimeLimit other, Step step, TimeLimit limit) {
+    Optional<Map.Entry<Long, LocalDate>> extension =
+        review.extension(first.id(), other.rule().id().value(), before);
+    if (extension.isEmpty()) {
       return Optional.empty();
     }
+    long entry = extension.get().getKey();
+    LocalDate extended = extension.get().getValue();
     Optional<LocalDate> original =
-        closes(other).map(DeadlineCalculation::day).filter(extended.get()::isAfter);
+        closes(asAt(entry, first, other)).map(DeadlineCalculation::day).filter(extended::isAfter);
     if (original.isEmpty()) {
       return Optional.empty();
     }
     String because = ", because “" + first.name() + "” was extended";
-    return closes(limit)
-        .map(own -> later(own, original.get(), extended.get()))
+    return closes(asAt(entry, step, limit))
+        .map(own -> later(own, original.get(), extended))
         .map(day -> new ExtendedDate(day, "Moved to " + LondonTime.format(day) + because));
+  }
+
+  /** Returns a limit as it was at an entry, if it had the same rule and anchor then. */
+  private TimeLimit asAt(long entry, Step step, TimeLimit limit) {
+    return clock.anchors().index().formerType(review, entry).stream()
+        .flatMap(former -> former.step(step.id()).stream())
+        .flatMap(was -> was.limits().stream())
+        .filter(was -> was.rule().id().equals(limit.rule().id()) && sharesAnchor(was, limit))
+        .filter(was -> was.target() == limit.target() && was.onlyWhen().equals(limit.onlyWhen()))
+        .findFirst()
+        .orElse(limit);
   }
 
   private Optional<DeadlineCalculation> closes(TimeLimit limit) {

@@ -447,9 +447,13 @@ public final class ReviewJournalIndex {
 
   /** Returns the extended date of a step's limit under this rule, as it was before an entry. */
   Optional<LocalDate> extendedTo(String step, String rule, long before) {
+    return extension(step, rule, before).map(Map.Entry::getValue);
+  }
+
+  /** The same as {@link #extendedTo}, with the sequence number of the entry that gave the date. */
+  Optional<Map.Entry<Long, LocalDate>> extension(String step, String rule, long before) {
     return Optional.ofNullable(extensions.get(key(step, rule)))
-        .map(dates -> dates.lowerEntry(before))
-        .map(Map.Entry::getValue);
+        .map(dates -> dates.lowerEntry(before));
   }
 
   /** Returns whether someone set a new date for the work after an entry. */
