@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.journal.AccessEvent;
@@ -62,7 +63,8 @@ record AgencyTasks(
         firstProposal()
             .map(proposal -> answerTo(proposal, answers))
             .or(() -> replaceConflictedContact(answers))
-            .or(() -> replaceLeaver(answers));
+            .or(() -> replaceLeaver(answers))
+            .or(() -> giveDueDate(answers));
     if (awaited.isPresent()) {
       tasks.add(awaited.get());
     } else if (tasks.size() < answers.size() && !review.type().isOfCase()) {
@@ -143,6 +145,21 @@ record AgencyTasks(
                                 TaskOwner.BUSINESS_UNIT, NEW_CONTACT + owner.name(), day))
                     .stream())
         .findFirst();
+  }
+
+  /** An agency that was asked after the policy's date cannot be late or chased until it has one. */
+  private Optional<Task> giveDueDate(List<Task> answers) {
+    Set<String> undated = status.needingOwnDate();
+    return answers.stream()
+        .filter(answer -> answer.owner().agency().filter(undated::contains).isPresent())
+        .filter(answer -> answer.dueBefore().isEmpty() || answer.isTarget())
+        .min(Comparator.comparing(answer -> answer.timing().since()))
+        .map(
+            answer ->
+                awaitedByAgency(
+                    TaskOwner.BUSINESS_UNIT,
+                    "Give " + answer.owner().name() + " a due date",
+                    answer.timing().since()));
   }
 
   /** Empty while the contact is with the agency, or has yet to accept an invitation. */

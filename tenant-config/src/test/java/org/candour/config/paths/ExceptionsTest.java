@@ -35,6 +35,8 @@ import org.candour.engine.summary.ExceptionItem.Kind;
 import org.candour.engine.summary.OwedTask;
 import org.candour.engine.summary.ReviewExceptions;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -271,6 +273,27 @@ class ExceptionsTest {
 
     returned("2026-03-19");
     assertThat(items(driver)).isEmpty();
+  }
+
+  @Test
+  void the_business_unit_is_asked_to_date_a_return_that_was_requested_after_its_date() {
+    notified().on("2026-03-17").does(driver.agencies("hospital"));
+    assertThat(chases()).containsExactly("Give Hospital a due date");
+
+    give("2026-03-17", "2026-03-20");
+    assertThat(chases()).containsExactly("Chase Hospital");
+  }
+
+  @Test
+  void a_return_that_was_requested_in_time_is_only_chased() {
+    notified().does(driver.agencies("hospital")).on("2026-03-17");
+
+    assertThat(chases()).containsExactly("Chase Hospital");
+  }
+
+  private List<String> chases() {
+    return new CaseTasks(driver.caseFile(), driver.assessment())
+        .all().stream().filter(task -> task.kind() == Task.Kind.CHASE).map(Task::name).toList();
   }
 
   private List<OwedTask> owedReturns() {
