@@ -332,12 +332,21 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
     return all.isEmpty() ? "" : any(useful.isEmpty() ? all : useful);
   }
 
-  /** Refers a case, preferring facts under which the goals apply. */
+  /**
+   * Refers a case, preferring facts under which the goals, and any review that they open, apply.
+   */
   PlayedReview refer(List<Step> goals, Optional<Criterion> also) {
     List<Criterion> wanted =
         Stream.concat(
                 Stream.of(review.onlyWhen(), also),
-                goals.stream().map(goal -> goal.guard().onlyWhen()))
+                goals.stream()
+                    .flatMap(
+                        goal ->
+                            Stream.of(
+                                goal.guard().onlyWhen(),
+                                goal.opens()
+                                    .flatMap(framework::pathway)
+                                    .flatMap(ReviewType::onlyWhen))))
             .flatMap(Optional::stream)
             .toList();
     return Stream.generate(this::facts)
