@@ -177,7 +177,7 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
   }
 
   /** Empty if the task lapses, only chases another, or takes its date from a step's deadline. */
-  private static Optional<Timing> timing(Task task) {
+  private Optional<Timing> timing(Task task) {
     Optional<Timing> undated =
         Optional.of(Timing.of(Kind.UNDATED, task.timing().since()))
             .filter(any -> task.dueBefore().isEmpty());
@@ -190,8 +190,18 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
               .filter(day -> !task.isTarget())
               .map(day -> Timing.of(Kind.DEADLINE, day))
               .or(() -> undated);
-      default -> undated;
+      default -> undated.or(() -> ofNextReview(task));
     };
+  }
+
+  /** The task of opening a review can have that review's date, which no step has until then. */
+  private Optional<Timing> ofNextReview(Task task) {
+    return assessment
+        .step(task.review(), task.step())
+        .filter(duty -> duty.step().opens().isPresent())
+        .filter(duty -> duty.due().stream().allMatch(due -> due.dueBefore().isEmpty()))
+        .flatMap(duty -> task.lastDay())
+        .map(day -> Timing.of(task.isTarget() ? Kind.TARGET : Kind.DEADLINE, day));
   }
 
   private Timing timing(StepDeadline due) {

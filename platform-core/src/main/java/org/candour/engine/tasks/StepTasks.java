@@ -263,7 +263,9 @@ record StepTasks(
               TaskOwner.BUSINESS_UNIT,
               "Complete the action plan for " + owner.name()));
     }
-    return List.of(factory.task(kind(status, owner), owner, name(status)).notBefore(from(status)));
+    List<StepDeadline> due = new OpeningDeadlines(caseFile, assessment, review).of(status);
+    return List.of(
+        factory.task(kind(status, owner), owner, name(status), due).notBefore(from(status)));
   }
 
   /**

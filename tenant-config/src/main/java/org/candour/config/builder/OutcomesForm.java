@@ -157,13 +157,16 @@ public final class OutcomesForm extends BuilderForm {
         .toList();
   }
 
+  private boolean mustStartAfresh(ReviewType next) {
+    return place
+        .review()
+        .filter(review -> !DecidedOpening.skipsCompulsoryReview(review, next))
+        .isEmpty();
+  }
+
   /** A review can start at its first step, or already decided with one of its outcomes. */
   private Stream<PolicyFormOption> waysToStart(ReviewType next) {
-    boolean mustStartAfresh =
-        place
-            .review()
-            .filter(review -> !DecidedOpening.skipsCompulsoryReview(review, next))
-            .isEmpty();
+    boolean mustStartAfresh = mustStartAfresh(next);
     Stream<PolicyFormOption> decided =
         ReviewOutcome.mainDecisions(next).stream()
             .flatMap(decision -> decision.options().stream())
@@ -240,6 +243,26 @@ public final class OutcomesForm extends BuilderForm {
             new SourceInputs(policy).citationInputs()));
   }
 
+  /** Says whether the next review's time runs while it waits to be opened, and how to have it. */
+  private String startOfLimits(String option) {
+    PolicyNode task = saved.opening(option).orElseThrow();
+    if (task.has(Outcomes.DECIDED_AS)) {
+      return "Its time limits count from this referral and decision, even before it is opened.";
+    }
+    Optional<ReviewType> next =
+        policy.framework().flatMap(framework -> framework.pathway(task.text(Outcomes.OPENS)));
+    String advice =
+        next.filter(type -> !mustStartAfresh(type))
+            .map(
+                type ->
+                    ReviewOutcome.mainDecisions(type).isEmpty()
+                        ? " To count from this decision, give that type a decision and count from"
+                            + " it. Then select its “already decided” choice here."
+                        : " To count from this decision, select an “already decided” choice.")
+            .orElse("");
+    return "It starts with a referral of its own, so the wait to open it is not counted." + advice;
+  }
+
   private String note(String option) {
     List<String> direct = saved.followers(option).stream().map(place.order::quoted).toList();
     int count = saved.stepsUnder(option);
@@ -250,7 +273,8 @@ public final class OutcomesForm extends BuilderForm {
                   ? "No steps follow yet. Select + under it to add one."
                   : Plural.count(count, "step follows.", "steps follow.");
           case START ->
-              "The business unit gets a task to open it. This review stays open until then.";
+              "The business unit gets a task to open it. This review stays open until then. "
+                  + startOfLimits(option);
           case BACK -> "This is not counted as a decision. The deadline does not move.";
           case END -> {
             if (current.get(option).get("closes").is("yes")) {

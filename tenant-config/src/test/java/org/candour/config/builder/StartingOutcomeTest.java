@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import org.candour.config.form.ReviewCopy;
+import org.candour.config.pathway.StepType;
 import org.candour.domain.criteria.StatutoryReview;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
@@ -50,6 +51,38 @@ class StartingOutcomeTest {
     assertThat(outcome("other").isStatutory()).isTrue();
     assertThat(outcome("other").leadsTo()).contains(kind);
     assertThat(outcome("other").onlyWhen()).isEmpty();
+  }
+
+  private String note() {
+    BuilderForm form = BuilderForm.at(author.policy(), OUTCOMES).orElseThrow();
+    return form.inputs(form.values()).get(0).rows().stream()
+        .filter(row -> row.title().equals("Other"))
+        .findFirst()
+        .orElseThrow()
+        .note();
+  }
+
+  @Test
+  void one_says_how_to_have_the_next_review_count_from_the_decision() {
+    String steps = "reviews.local.steps";
+    addType("Local", "learning review");
+    addOutcome("local");
+    assertThat(note()).contains("is not counted", "give that type a decision");
+
+    String decision =
+        author.save(steps, "type: " + StepType.DECISION, "follows: ", "who: business-manager");
+    author.save(
+        steps,
+        "type: " + StepType.TASK,
+        "follows: " + decision + "=go-ahead",
+        "name: Review it",
+        "deadline: within",
+        "within: 15",
+        "within-of: " + decision);
+    assertThat(note()).contains("is not counted", "select an “already decided” choice");
+
+    author.save(OUTCOMES, "option.other.start: local=go-ahead");
+    assertThat(note()).contains("even before it is opened").doesNotContain("is not counted");
   }
 
   @Test

@@ -36,6 +36,8 @@ import org.candour.engine.progress.DecidedOpening;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.summary.CaseSummariser;
+import org.candour.engine.summary.OwedTask;
+import org.candour.engine.tasks.CaseTasks;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,6 +171,47 @@ class DecidedAsTest {
         .containsExactly("2026-03-19", "2026-09-10", "2027-03-02");
     assertThat(next(c).opened().day()).isEqualTo("2026-03-02");
     assertThat(c.assessment().findings()).isEmpty();
+  }
+
+  private static List<OwedTask.Timing> owed(CaseDriver c, String step) {
+    return new CaseSummariser(c.caseFile(), c.assessment())
+        .summarise("case").tasks().stream()
+            .filter(task -> task.step().equals(step))
+            .map(OwedTask::timing)
+            .toList();
+  }
+
+  @Test
+  void is_due_to_be_opened_by_its_first_due_date_which_its_own_step_then_takes_over() {
+    CaseDriver c = agreed(POLICY);
+    OwedTask.Timing first = OwedTask.Timing.of(OwedTask.Kind.DEADLINE, LocalDate.of(2026, 3, 19));
+
+    assertThat(new CaseTasks(c.caseFile(), c.assessment()).all())
+        .filteredOn(task -> task.step().equals("open"))
+        .singleElement()
+        .satisfies(task -> assertThat(task.dueBefore()).contains(first.behindFrom()));
+    assertThat(owed(c, "open")).containsExactly(first);
+
+    c.does(opening(2, "adult", "full"));
+    assertThat(owed(c, "open")).isEmpty();
+    assertThat(owed(c, "tell")).containsExactly(first);
+  }
+
+  @Test
+  void is_due_to_be_opened_by_the_dutys_own_limit_if_it_has_one() {
+    String own = "decided as: full, within: 4 weeks, of: agree }";
+
+    assertThat(owed(agreed(POLICY.replace("decided as: full }", own)), "open"))
+        .containsExactly(OwedTask.Timing.of(OwedTask.Kind.DEADLINE, LocalDate.of(2026, 4, 9)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"adult", "thematic, decided as: go"})
+  void waits_to_be_opened_if_no_limit_runs_before_then(String next) {
+    CaseDriver c = agreed(POLICY.replace("adult, decided as: full", next));
+
+    assertThat(owed(c, "open"))
+        .containsExactly(OwedTask.Timing.of(OwedTask.Kind.UNDATED, LocalDate.of(2026, 3, 12)));
   }
 
   @Test
@@ -338,7 +381,8 @@ class DecidedAsTest {
                   .replace("\nreviews:\n", "\nreviews:\n" + local);
           var errors = PolicyFixtures.read(policy).frameworkErrors();
           if (!errors.isEmpty()) {
-            assertThat(errors).allMatch(error -> error.message().contains("child’s rapid review"));
+            assertThat(errors)
+                .allMatch(error -> error.message().contains("would skip the first review"));
             continue;
           }
           CaseDriver c = CaseDriver.of(PolicyFixtures.parse(policy)).post(manager).by(manager);
