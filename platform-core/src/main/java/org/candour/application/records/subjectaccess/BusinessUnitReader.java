@@ -96,7 +96,10 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
                   .findFirst()
                   .orElseThrow(NoAccessException::new);
         };
-    return selection.isWhole(id) ? whole : whole.extracts(selection.query());
+    HeldRecord chosen = selection.isWhole(id) ? whole : whole.extracts(selection.query());
+    boolean nearHiddenAddress =
+        whole.hidesAddress() || casesDiscussed(Stream.of(id)).anyMatch(HeldRecord::hidesAddress);
+    return nearHiddenAddress ? FreeText.heldBackIn(chosen) : chosen;
   }
 
   /** Each meeting is read in its own transaction, because it loads every case on its agenda. */
@@ -138,7 +141,12 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
    * repeat.
    */
   Stream<HeldRecord> otherCasesDiscussed(Selection selection) {
-    return selection.records().keySet().stream()
+    return casesDiscussed(selection.records().keySet().stream())
+        .filter(held -> !selection.records().containsKey(held.id()));
+  }
+
+  private Stream<HeldRecord> casesDiscussed(Stream<RecordId> records) {
+    return records
         .filter(id -> id.kind() == RecordId.Kind.MEETING)
         .flatMap(
             id ->
@@ -151,8 +159,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser user) {
                     .stream())
         .map(MeetingItemRow::caseId)
         .distinct()
-        .flatMap(caseId -> read(request -> caseWithoutMinutes(request, caseId)).stream())
-        .filter(held -> !selection.records().containsKey(held.id()));
+        .flatMap(caseId -> read(request -> caseWithoutMinutes(request, caseId)).stream());
   }
 
   private static Optional<HeldRecord> caseWithoutMinutes(RequestContext request, String caseId) {

@@ -62,6 +62,7 @@ final class CaseTopics {
   private final SafetyQuestions safety;
   private final long lastErasure;
   private final boolean hasWarnings;
+  private final boolean hidesAddress;
   private final Set<AnswerKey> warned;
   private final RestrictedWords unsafeElsewhere;
 
@@ -84,6 +85,7 @@ final class CaseTopics {
     WarnedAddresses addresses =
         new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
     this.hasWarnings = addresses.hasWarnings();
+    this.hidesAddress = addresses.hidesAny();
     this.warned =
         addresses.all().stream()
             .map(ProtectionEvent.Whereabouts::answer)
@@ -178,6 +180,10 @@ final class CaseTopics {
     return audited.equals(AuditSubject.SELF)
         ? Optional.of(EntryPeople.personIn(event)).filter(id -> !id.isEmpty())
         : Optional.of("audit-" + audited);
+  }
+
+  boolean hidesAddress() {
+    return hidesAddress;
   }
 
   List<RecordedPerson> people() {

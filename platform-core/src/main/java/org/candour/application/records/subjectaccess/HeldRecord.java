@@ -18,6 +18,7 @@ import org.candour.engine.matching.WordIndex;
  * @param omissions what belongs to it but must be checked by hand
  * @param subjects each subject of a case that has several
  * @param details those of the whole record, even in extracts
+ * @param hidesAddress whether it hides an address, or repeats one that another case hides
  */
 record HeldRecord(
     RecordId id,
@@ -29,7 +30,8 @@ record HeldRecord(
     List<String> omissions,
     List<SubjectSections> subjects,
     List<RecordedPerson> people,
-    List<RecordedDetail> details) {
+    List<RecordedDetail> details,
+    boolean hidesAddress) {
 
   /** Creates a record that is about one person at most. */
   HeldRecord(
@@ -50,7 +52,8 @@ record HeldRecord(
         omissions,
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        false);
   }
 
   HeldRecord with(List<RecordedPerson> recorded, List<RecordedDetail> theirDetails) {
@@ -64,7 +67,23 @@ record HeldRecord(
         omissions,
         subjects,
         recorded,
-        theirDetails);
+        theirDetails,
+        hidesAddress);
+  }
+
+  HeldRecord withContent(List<RecordSection> newSections, List<Attachment> newFiles) {
+    return new HeldRecord(
+        id,
+        title,
+        subject,
+        newSections,
+        newFiles,
+        knownNames,
+        omissions,
+        subjects,
+        people,
+        details,
+        hidesAddress);
   }
 
   /** A file, with the case or meeting from which it is opened. A public referral's has neither. */
@@ -86,7 +105,8 @@ record HeldRecord(
         List.of(),
         subjects,
         people,
-        details);
+        details,
+        hidesAddress);
   }
 
   /** Says which parts concern each subject other than the requester. */

@@ -16,11 +16,21 @@ import org.candour.engine.protections.RestrictedContent;
  *
  * @param unrestricted what remains of it if it quotes restricted material
  * @param identifying whether it is only a name, address, date or number, which a twin may share
+ * @param typed whether it has words of someone's own, other than a name
  */
 record RecordLine(
-    Passage passage, List<Topic> topics, Optional<Passage> unrestricted, boolean identifying) {
+    Passage passage,
+    List<Topic> topics,
+    Optional<Passage> unrestricted,
+    boolean identifying,
+    boolean typed) {
   static RecordLine of(Passage passage) {
-    return new RecordLine(passage, List.of(), Optional.empty(), false);
+    return new RecordLine(passage, List.of(), Optional.empty(), false, true);
+  }
+
+  /** Creates a line that the service has worded. */
+  static RecordLine generated(String sentence) {
+    return new RecordLine(new Passage.Words(sentence), List.of(), Optional.empty(), false, false);
   }
 
   static RecordLine of(Field field, Value value, List<Topic> topics) {
@@ -33,12 +43,19 @@ record RecordLine(
         EntryPassages.passage(field, value),
         topics,
         Optional.empty(),
-        identifying && !topics.isEmpty());
+        identifying && !topics.isEmpty(),
+        RecordedDetail.in(topics, field, value)
+            .anyMatch(
+                detail -> detail.value() instanceof Value.Text && !detail.meaning().namesAnyone()));
   }
 
   RecordLine restricted(Topic restriction, Optional<Passage> remainder) {
     return new RecordLine(
-        passage, Stream.concat(topics.stream(), Stream.of(restriction)).toList(), remainder, false);
+        passage,
+        Stream.concat(topics.stream(), Stream.of(restriction)).toList(),
+        remainder,
+        false,
+        typed);
   }
 
   /** Returns what is printed, with its label if it is restricted. */

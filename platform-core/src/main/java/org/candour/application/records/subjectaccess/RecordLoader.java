@@ -165,7 +165,11 @@ record RecordLoader(RequestContext request) {
         omissions,
         subjects(view, titles),
         topics.people(),
-        details);
+        details,
+        topics.hidesAddress()
+            || details.stream()
+                .flatMap(detail -> detail.topics().stream())
+                .anyMatch(Topic::isUnsafeAddress));
   }
 
   /**
@@ -236,7 +240,8 @@ record RecordLoader(RequestContext request) {
         asCase.omissions(),
         asCase.subjects(),
         asCase.people(),
-        asCase.details());
+        asCase.details(),
+        asCase.hidesAddress());
   }
 
   private static RecordSection section(String title, String label, String text) {

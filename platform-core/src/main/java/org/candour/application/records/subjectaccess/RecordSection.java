@@ -99,7 +99,8 @@ record RecordSection(
                         narrow(line.passage(), query),
                         line.topics(),
                         line.unrestricted().filter(matches).map(rest -> narrow(rest, query)),
-                        line.identifying()))
+                        line.identifying(),
+                        line.typed()))
             .toList();
     return matching.isEmpty()
         ? Optional.empty()

@@ -1,5 +1,9 @@
 package org.candour.application.records.subjectaccess;
 
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+
 /**
  * Something that the redacted copy leaves out, or includes, as a whole.
  *
@@ -17,7 +21,9 @@ record Topic(Kind kind, String key, String logged, String description) {
     WHEREABOUTS,
     /** An unsafe address. It is left out even for a requester who lives there. */
     UNSAFE_ADDRESS,
-    RESTRICTED
+    RESTRICTED,
+    /** Typed words, in a record with a hidden address. */
+    FREE_TEXT
   }
 
   static Topic warning(String key, String label, String where) {
@@ -72,6 +78,22 @@ record Topic(Kind kind, String key, String logged, String description) {
         "question-" + key,
         "answers to “" + label + "”",
         "Answers that may be about someone else: " + label);
+  }
+
+  /** Its key follows from the words, so a choice never releases any that were not shown. */
+  static Topic freeText(String where, List<String> texts) {
+    String shown = where + ": “" + String.join("” “", texts) + "”";
+    UUID digest = UUID.nameUUIDFromBytes(shown.getBytes(StandardCharsets.UTF_8));
+    return new Topic(
+        Kind.FREE_TEXT,
+        "text-" + digest,
+        "free text",
+        "Free text that could reveal a hidden address. " + shown);
+  }
+
+  /** Whether the business unit is told that including it could put someone in danger. */
+  boolean warns() {
+    return kind == Kind.WARNING || kind == Kind.UNSAFE_ADDRESS;
   }
 
   boolean isUnsafeAddress() {

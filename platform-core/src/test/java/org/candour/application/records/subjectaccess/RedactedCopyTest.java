@@ -6,6 +6,7 @@ import static org.candour.application.PanelFixture.done;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,10 +74,25 @@ class RedactedCopyTest {
       return selection(Optional.empty(), Map.of());
     }
 
-    String copy(Selection selection) {
+    /** Returns the copy once the user has included all its free text. */
+    String copy(Selection selection, String... redact) {
+      Map<String, InclusionReason> inclusions = new HashMap<>(selection.inclusions());
+      freeText(selection).forEach(item -> inclusions.put(item.id(), InclusionReason.OWN_DATA));
+      return asChosen(
+          new Selection(query, selection.records(), Set.of(), selection.requesters(), inclusions),
+          redact);
+    }
+
+    List<BundlePreview.LeftOut> freeText(Selection selection) {
+      return casework.subjectAccess().preview(user, selection).orElseThrow().leftOut().stream()
+          .filter(item -> item.id().contains("/text-"))
+          .toList();
+    }
+
+    String asChosen(Selection selection, String... redact) {
       return casework
           .subjectAccess()
-          .redactedCopy(user, selection, List.of())
+          .redactedCopy(user, selection, List.of(redact))
           .orElseThrow()
           .documents()
           .toString();
@@ -110,6 +126,11 @@ class RedactedCopyTest {
 
   private static Value text(String text) {
     return new Value.Text(text);
+  }
+
+  private static void shareNote(SearchScenario at, String text) {
+    var note = new NoteCommand.AddCaseNote(text);
+    done(at.casework().sharedNotes().add(at.manager(), at.reference(), note, CommandOptions.now()));
   }
 
   private static Siblings family(SearchScenario at) {
@@ -192,6 +213,64 @@ class RedactedCopyTest {
   }
 
   @Test
+  void has_free_text_only_by_a_choice_once_an_address_is_hidden(TestStore db) throws IOException {
+    SearchScenario at = SearchScenario.on(db);
+    Request dean = request(family(at), "Dean Hartwell");
+    at.note("manager", at.reference(), "She is now at the Quince refuge.");
+    at.minute(at.reference(), "We wrote to the quince place.");
+    at.attach(new AttachmentTarget.InCase(at.reference()), "Quince visit.txt", "Seen.");
+    shareNote(at, "Post goes to Quince House.");
+    shareNote(at, "Transport was agreed.");
+    Selection nothing = dean.selection(Optional.of(FATHER), Map.of());
+
+    assertThat(dean.asChosen(nothing))
+        .doesNotContainIgnoringCase("Quince")
+        .doesNotContain("Transport", "Free text");
+    assertThat(dean.freeText(nothing).toString())
+        .contains("the Quince refuge", "the quince place", "Quince visit", "Quince House");
+
+    Map<String, InclusionReason> harmless =
+        dean.freeText(nothing).stream()
+            .filter(item -> item.description().contains("Transport"))
+            .collect(Collectors.toMap(BundlePreview.LeftOut::id, any -> InclusionReason.OWN_DATA));
+    shareNote(at, "Written since, at Quince Ho.");
+    assertThat(dean.asChosen(dean.selection(Optional.of(FATHER), harmless)))
+        .contains("Transport was agreed.")
+        .doesNotContainIgnoringCase("Quince");
+    assertThat(at.accessLog(at.reference()).toString())
+        .contains("safe to share: free text")
+        .doesNotContain("Transport");
+
+    assertThat(dean.copy(nothing, "Quince")).contains("She is now at the [redacted] refuge.");
+  }
+
+  @Test
+  void has_a_meetings_free_text_unasked_only_while_its_cases_hide_no_address(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Request dean =
+        new Request(
+            at.casework(),
+            at.manager(),
+            at.reference(),
+            new PersonQuery(List.of("Dean Hartwell"), Optional.empty()));
+    at.note("manager", at.reference(), "She is now at the Quince refuge.");
+    at.minute(SearchScenario.OTHER_BUSINESS, "Dean Hartwell asked about the Quince refuge.");
+    RecordId meeting = new RecordId(RecordId.Kind.MEETING, "panel/" + at.meeting());
+    Selection minutes =
+        new Selection(
+            dean.query(), Map.of(meeting, Selection.Scope.EXTRACTS), Set.of(), Map.of(), Map.of());
+    for (Selection selection : List.of(minutes, dean.selection())) {
+      assertThat(dean.freeText(selection)).isEmpty();
+      assertThat(dean.asChosen(selection)).contains("the Quince refuge");
+    }
+
+    family(at);
+
+    assertThat(dean.asChosen(minutes)).doesNotContain("Quince");
+    assertThat(dean.copy(minutes)).contains("Dean Hartwell asked");
+  }
+
+  @Test
   void has_a_warning_about_the_requester_only_by_a_recorded_choice(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
     Request dean = request(family(at), "Dean Hartwell");
@@ -225,7 +304,7 @@ class RedactedCopyTest {
     Request dean = request(family(SearchScenario.on(db)), "Dean Hartwell");
     List<String> choices =
         dean.leftOut().stream()
-            .filter(item -> item.description().contains("Leanne"))
+            .filter(item -> item.description().contains("Leanne") && !item.id().contains("/text-"))
             .map(BundlePreview.LeftOut::id)
             .toList();
     assertThat(choices).hasSize(2);
