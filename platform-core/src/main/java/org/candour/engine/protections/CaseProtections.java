@@ -83,6 +83,14 @@ public final class CaseProtections {
         protection.key(), key -> new PhraseFinder(journal, history, protection).find());
   }
 
+  /** Returns other people's homes that a hidden address takes with it until a person decides. */
+  public List<WarnedAddresses.Home> homesOf(CaseProtection protection) {
+    ProtectionKey key = protection.key();
+    return key.type() == ProtectionKey.Type.ADDRESS
+        ? WarnedAddresses.homesHiddenWith(key.id(), journal)
+        : List.of();
+  }
+
   /** Whether another protection here withholds a phrase of this one. */
   public boolean isAlsoCovered(CaseProtection protection, WithheldPhrase phrase) {
     return all.stream()
@@ -118,7 +126,12 @@ public final class CaseProtections {
                     history.sequenceOf(protection.key(), Decision.CHECK_AGAIN)),
                 carried(protection).map(JournalEntry::sequence))
             : Stream.empty();
-    return Stream.concat(unconfirmed, phrasesOf(protection).stream().map(WithheldPhrase::since))
+    Stream<Long> withheld =
+        Stream.concat(
+            phrasesOf(protection).stream().map(WithheldPhrase::since),
+            homesOf(protection).stream()
+                .map(home -> Math.max(home.since(), protection.setBy().sequence())));
+    return Stream.concat(unconfirmed, withheld)
         .filter(sequence -> sequence > kept)
         .min(Comparator.naturalOrder());
   }

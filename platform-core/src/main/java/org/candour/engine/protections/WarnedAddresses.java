@@ -242,6 +242,43 @@ public final class WarnedAddresses {
         .toList();
   }
 
+  /**
+   * Someone's present address, which is hidden only because of a person who seems to live
+   * elsewhere.
+   *
+   * @param since the last entry that said where either of them lives
+   */
+  public record Home(String resident, String address, long since) {}
+
+  /** Returns the homes that are hidden with a person's address, and that a no would show. */
+  static List<Home> homesHiddenWith(String person, Journal journal) {
+    return journal
+        .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
+        .homesHiddenWith(person);
+  }
+
+  private List<Home> homesHiddenWith(String person) {
+    long moved =
+        Stream.concat(addresses.stream(), households.stream())
+            .filter(detail -> detail.member().equals(person))
+            .mapToLong(detail -> detail.answer().place())
+            .max()
+            .orElse(0);
+    return latest(addresses, Long.MAX_VALUE)
+        .filter(address -> isCovered(address, person) && !text(address).isBlank())
+        .filter(address -> !warned.contains(address.member()))
+        .filter(
+            address ->
+                warned.stream()
+                    .noneMatch(
+                        other -> isCovered(address, other) && mayLiveAt(other, text(address))))
+        .map(
+            address ->
+                new Home(
+                    address.member(), text(address), Math.max(moved, address.answer().place())))
+        .toList();
+  }
+
   /** Whether the business unit has answered that a house of someone's household is safe to show. */
   public boolean isReleased(String address) {
     return warned.stream()

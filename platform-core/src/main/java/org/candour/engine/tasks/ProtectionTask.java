@@ -8,8 +8,9 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.protections.CaseProtections;
 
 /**
- * Derives an open case's one task of checking its copied protections and withheld phrases. It is a
- * {@link Task.Kind#RECHECK}, because an earlier release that is still serving reads stored tasks.
+ * Derives an open case's one task of checking its copied protections, withheld phrases and hidden
+ * homes. It is a {@link Task.Kind#RECHECK}, because an earlier release that is still serving reads
+ * stored tasks.
  */
 public final class ProtectionTask {
   /** Its step. No real step has this id. */

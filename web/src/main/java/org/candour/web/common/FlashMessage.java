@@ -78,6 +78,7 @@ public enum FlashMessage {
   ACCESS("Access to this case has been updated."),
   PROTECTION_KEPT("The protection has been kept, and marked as checked."),
   PROTECTION_LIFTED("The protection has been lifted."),
+  HOME_SHOWN("That home is no longer hidden."),
   WORDS_ALLOWED("This protection no longer withholds those words."),
   AGREED("Your agreement has been recorded. It takes effect when enough members have agreed."),
   CALLED("The meeting has been booked."),

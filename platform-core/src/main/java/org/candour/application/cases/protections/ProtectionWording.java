@@ -1,9 +1,12 @@
 package org.candour.application.cases.protections;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.RequestContext;
@@ -60,24 +63,51 @@ record ProtectionWording(RequestContext request, CaseView view) {
   }
 
   private String hiddenAddresses(String person) {
-    WarnedAddresses all = addresses();
-    List<String> hidden = all.hiddenFor(person);
-    String sentence =
-        hidden.isEmpty()
-            ? "Their address, and any text that repeats it."
-            : hidden.stream()
-                .map(address -> "“" + address + "”")
-                .collect(
-                    Collectors.joining(
-                        ", ",
-                        "",
-                        ", and any text that repeats " + (hidden.size() == 1 ? "it." : "one.")));
-    return hidden.stream().allMatch(address -> all.mayLiveAt(person, address))
-        ? sentence
-        : sentence
-            + " To show an address where they do not live, change the details of someone who lives there. Then answer No to “"
-            + FamilyFields.HIDE_ADDRESS_FIELD.label()
-            + "”";
+    List<String> hidden = addresses().hiddenFor(person);
+    return hidden.isEmpty()
+        ? "Their address, and any text that repeats it."
+        : hidden.stream()
+            .map(address -> "“" + address + "”")
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    "",
+                    ", and any text that repeats " + (hidden.size() == 1 ? "it." : "one.")));
+  }
+
+  /** Names the members of the family at each address. */
+  List<ProtectionsView.Home> homes(List<WarnedAddresses.Home> hidden) {
+    Map<String, Set<FamilyMember>> residents = new LinkedHashMap<>();
+    for (WarnedAddresses.Home home : hidden) {
+      view.family()
+          .member(home.resident())
+          .ifPresent(
+              member ->
+                  residents
+                      .computeIfAbsent(home.address(), any -> new LinkedHashSet<>())
+                      .add(member));
+    }
+    return residents.entrySet().stream()
+        .map(
+            house ->
+                new ProtectionsView.Home(
+                    house.getValue().iterator().next().id(),
+                    house.getValue().stream()
+                        .map(FamilyMember::displayName)
+                        .collect(Collectors.joining(" and ")),
+                    house.getKey(),
+                    view.tag()))
+        .toList();
+  }
+
+  /** Returns sentences to follow {@link #hidden}, each with a space before it. */
+  String whyHidden(CaseProtection protection, List<ProtectionsView.Home> homes) {
+    return homes.stream()
+        .map(
+            home ->
+                " “%s” is the home of %s. It is hidden because %s was recorded in that household."
+                    .formatted(home.address(), home.names(), subject(protection)))
+        .collect(Collectors.joining());
   }
 
   private WarnedAddresses addresses() {

@@ -20,9 +20,10 @@ public record ProtectionsView(String reference, List<Row> rows) {
    * @param hiddenFrom from whom, in a sentence
    * @param setBy who set it; empty for a copy
    * @param sources where a copy came from; empty if that was not recorded
-   * @param checked false while it is a copy, or withholds a phrase, that no one has kept
+   * @param checked false while it is a copy, or withholds a phrase or a home, that no one has kept
    * @param copies its direct copies that are in force, in cases that the reader can open
    * @param otherCopies how many more cases have one
+   * @param homes other people's homes that it hides, and that can be shown
    */
   public record Row(
       ProtectionKey key,
@@ -35,17 +36,28 @@ public record ProtectionsView(String reference, List<Row> rows) {
       List<Phrase> phrases,
       boolean checked,
       List<Copy> copies,
-      int otherCopies) {
+      int otherCopies,
+      List<Home> homes) {
     public Row {
       sources = List.copyOf(sources);
       phrases = List.copyOf(phrases);
       copies = List.copyOf(copies);
+      homes = List.copyOf(homes);
     }
 
     public boolean isCopy() {
       return setBy.isEmpty();
     }
   }
+
+  /**
+   * A home that is shown once {@code hide-address} is answered no for someone who lives there.
+   *
+   * @param resident the id of one such member of the family
+   * @param names of everyone who is recorded at it
+   * @param versionTag of the case as it was read, so that the answer is about this address
+   */
+  public record Home(String resident, String names, String address, String versionTag) {}
 
   /** What has become of the protection that a copy came from. */
   public enum SourceState {

@@ -63,10 +63,12 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
         closed.add(reference);
       }
     }
+    ProtectionWording wording = new ProtectionWording(request, view);
+    List<ProtectionsView.Home> homes = wording.homes(protections.homesOf(protection));
     return new ProtectionsView.Row(
         protection.key(),
-        new ProtectionWording(request, view).subject(protection),
-        new ProtectionWording(request, view).hidden(protection),
+        wording.subject(protection),
+        wording.hidden(protection) + wording.whyHidden(protection, homes),
         ProtectionWording.hiddenFrom(protection.key()),
         protection.isCopy()
             ? Optional.empty()
@@ -79,7 +81,8 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
         phrases(protections, protection, view),
         protections.isChecked(protection),
         List.copyOf(open.values()),
-        closed.size());
+        closed.size(),
+        homes);
   }
 
   private static List<ProtectionsView.Phrase> phrases(

@@ -111,7 +111,7 @@ class HouseholdAddressTest {
     family.change(FLED);
     family.note("We called at 40 Bramble Street.");
     assertThat(family.row(ProtectionKey.Type.ADDRESS).hidden())
-        .contains("9 Quillon Mews", "40 Bramble Street", "answer No");
+        .contains("9 Quillon Mews", "“40 Bramble Street” is the home of Al Sloe and Bo Sloe");
     assertThat(family.download()).doesNotContain("Bramble", "Quillon");
 
     done(change(family, FATHER, NO));
@@ -128,6 +128,32 @@ class HouseholdAddressTest {
   }
 
   @Test
+  void give_the_unit_a_task_until_it_shows_or_keeps_the_home(TestStore db) {
+    at = SearchScenario.on(db);
+    ProtectedFamily family = family("Ivy Sloe", ROS + HOME, "name=Al Sloe;" + HOME);
+
+    family.change(FLED);
+
+    assertThat(family.tasks()).isOne();
+    family.keepAll();
+    assertThat(family.tasks()).isZero();
+
+    done(change(family, FATHER, "address=5 Yarrow Lane"));
+    assertThat(family.tasks()).as("nobody has decided on this").isOne();
+    ProtectionsView.Home home = family.row(ProtectionKey.Type.ADDRESS).homes().get(0);
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.manager(),
+                family.reference(),
+                new FamilyCommand.ChangeFamilyMember(home.resident(), Families.details(NO)),
+                CommandOptions.now().withVersionTag(home.versionTag())));
+    assertThat(family.tasks()).isZero();
+    assertThat(family.download()).contains("Yarrow").doesNotContain("Quillon");
+  }
+
+  @Test
   void stay_hidden_where_she_may_live_and_the_answer_is_refused(TestStore db) {
     at = SearchScenario.on(db);
     ProtectedFamily family =
@@ -135,6 +161,8 @@ class HouseholdAddressTest {
     assertThat(refused(change(family, FATHER, NO))).contains("same house");
 
     family.change(HOME);
+    assertThat(family.row(ProtectionKey.Type.ADDRESS).homes()).isEmpty();
+    assertThat(family.tasks()).isZero();
     assertThat(refused(change(family, FATHER, NO))).contains("same house");
 
     // A mark needs an answer, so it is accepted.
@@ -164,6 +192,8 @@ class HouseholdAddressTest {
     family.change(FLED);
 
     assertThat(family.download()).doesNotContain("Bramble");
+    done(change(family, FATHER, NO));
+    assertThat(family.download()).as("until it is given again").contains("Bramble");
   }
 
   @Test

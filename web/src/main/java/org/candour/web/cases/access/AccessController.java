@@ -16,6 +16,7 @@ import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.cases.protections.ProtectionService;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.home.HomeService;
 import org.candour.web.cases.AbstractTaskController;
@@ -72,12 +73,16 @@ public class AccessController extends AbstractTaskController {
     return form(uriInfo);
   }
 
-  /** Keeps or lifts a protection, or allows one of its phrases. */
+  /** Keeps or lifts a protection, allows one of its phrases, or shows a home that it hides. */
   @POST
   @Path(DECISIONS)
   public Response decide(@PathParam("what") String decision, FormData data) {
     Caller caller = caller();
     require(caller.canReviewProtections());
+    Optional<FamilyCommand> showing = ProtectionForm.showingHome(data);
+    if (showing.isPresent()) {
+      return thenNextTask(() -> showHome(caller, showing.get(), data));
+    }
     ProtectionForm form = new ProtectionForm(decision, data);
     return thenNextTask(
         () ->
@@ -88,6 +93,14 @@ public class AccessController extends AbstractTaskController {
                         protectionService.execute(
                             caller.user(), reference, form.command(), options),
                     reviewed -> confirm(caller, form.confirmation(), reviewed.notes())));
+  }
+
+  private Response showHome(Caller caller, FamilyCommand answer, FormData data) {
+    return flow(caller)
+        .submit(
+            data,
+            options -> caseService.execute(caller.user(), reference, answer, options),
+            changed -> confirm(caller, FlashMessage.HOME_SHOWN, List.of()));
   }
 
   /** Notes are shown at once, because they are not stored. */

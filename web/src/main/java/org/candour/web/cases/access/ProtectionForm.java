@@ -1,10 +1,14 @@
 package org.candour.web.cases.access;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProtectionCommand;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.ProtectionKey;
+import org.candour.engine.family.FamilyFields;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
@@ -49,6 +53,16 @@ record ProtectionForm(String action, FormData data) {
   /** Returns the reason as it was typed; empty if there is none. */
   static String typedReason(FormData sent) {
     return sent.text(sent.text(ID) + "-reason");
+  }
+
+  /** Returns the answer that shows a home, if that is the button that was pressed. */
+  static Optional<FamilyCommand> showingHome(FormData sent) {
+    return Optional.of(sent.text("resident"))
+        .filter(resident -> !resident.isEmpty())
+        .map(
+            resident ->
+                new FamilyCommand.ChangeFamilyMember(
+                    resident, Map.of(FamilyFields.HIDE_ADDRESS, new Value.YesNo(false))));
   }
 
   FormFlow addChecks(FormFlow flow) {

@@ -15,8 +15,10 @@ import org.candour.application.cases.protections.ProtectionsView.Phrase;
 import org.candour.application.cases.protections.ProtectionsView.Row;
 import org.candour.application.cases.protections.ProtectionsView.Source;
 import org.candour.application.cases.protections.ProtectionsView.SourceState;
+import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProtectionCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ProtectionEvent.Ground;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.rule.Reason;
@@ -49,7 +51,8 @@ class ProtectionsSectionTest {
           List.of(new Phrase("4 Mill Lane", IN_ACTION, false, false, false, true)),
           true,
           List.of(new Copy("T-2", Ground.SAME_PERSON), new Copy("T-3", Ground.SAME_HOUSE)),
-          1);
+          1,
+          List.of(new ProtectionsView.Home("father", "Al <Brennan>", "40 Elm Road", "v7")));
 
   private static final Row WORDS =
       copy(
@@ -72,7 +75,8 @@ class ProtectionsSectionTest {
         phrases,
         false,
         List.of(),
-        0);
+        0,
+        List.of());
   }
 
   private static FormFlow flow(FormData sent, List<String> notes, Row... rows) {
@@ -156,6 +160,19 @@ class ProtectionsSectionTest {
         .contains("value=\"Domestic abuse incident\"", "value=\"Nobody was charged\"")
         .contains("Another protection still withholds these words")
         .doesNotContain("value=\"Police attended again\"");
+  }
+
+  @Test
+  void offer_to_show_a_home_with_one_button() {
+    assertThat(page(ADDRESS))
+        .contains("name=\"resident\" value=\"father\"", "name=\"seen\" value=\"v7\"")
+        .contains("Show 40 Elm Road");
+    assertThat(page(WORDS)).doesNotContain("resident");
+    assertThat(ProtectionForm.showingHome(formData("resident", "father")))
+        .contains(
+            new FamilyCommand.ChangeFamilyMember(
+                "father", Map.of("hide-address", new Value.YesNo(false))));
+    assertThat(ProtectionForm.showingHome(lifting("Moved"))).isEmpty();
   }
 
   @Test
