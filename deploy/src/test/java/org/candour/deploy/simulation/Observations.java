@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.ZipInputStream;
 import org.candour.api.cases.CaseResponse;
 import org.candour.api.work.worklist.CaseTasksResponse;
@@ -40,6 +41,8 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.application.records.audittrail.TreeHeadSigner;
+import org.candour.application.records.subjectaccess.BundlePreview;
+import org.candour.application.records.subjectaccess.InclusionReason;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
@@ -269,9 +272,23 @@ final class Observations {
             Set.of(),
             Map.of(record, requester.map(FamilyMember::id).orElse(Selection.NOBODY)),
             Map.of());
+    // Free text is included, so that only the search keeps protected words out of it.
+    Map<String, InclusionReason> freeText =
+        casework
+            .subjectAccess()
+            .preview(world.manager(), selection)
+            .orElseThrow()
+            .leftOut()
+            .stream()
+            .map(BundlePreview.LeftOut::id)
+            .filter(id -> id.contains("/text-"))
+            .collect(Collectors.toMap(id -> id, id -> InclusionReason.OWN_DATA));
+    Selection withFreeText =
+        new Selection(
+            selection.query(), selection.records(), Set.of(), selection.requesters(), freeText);
     return casework
         .subjectAccess()
-        .redactedCopy(world.manager(), selection, List.of())
+        .redactedCopy(world.manager(), withFreeText, List.of())
         .orElseThrow()
         .documents();
   }
