@@ -21,6 +21,7 @@ import org.candour.engine.documents.ReviewDocuments;
 import org.candour.proof.ByteString;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,11 +113,14 @@ class StepSubmissionTest {
         .contains("href=\"#how\"", "Report.txt (version 1)", "Share sooner.");
     assertThat(view().assessment().plan().isEmpty()).isTrue();
 
-    String again =
-        html(
-            page.attachAndRecord(
-                view(), filled().with("go", "save").with("why", "Agreed by the chair."), Map.of()));
-    assertThat(again)
+    FormData more =
+        filled()
+            .with("go", "save")
+            .with("why", "Agreed by the chair.")
+            .with(FormFlow.DRAFT_FIELD, "token");
+    Response again = page.attachAndRecord(view(), more, Map.of());
+    assertThat(again.getHeaders()).containsKey(FormFlow.KEEPS_DRAFT);
+    assertThat(html(again))
         .contains("1 recommendation and 1 action", "Agreed by the chair.")
         .containsOnlyOnce("Ring at handover.")
         .doesNotContain("Ring at handover.</textarea>");

@@ -324,8 +324,6 @@ public class StepController extends AbstractTaskController {
       return flow.show(data);
     }
     FormData rest = plan.get().cleared();
-    // A draft that stayed would offer the saved plan again.
-    rest.fields().remove(FormFlow.DRAFT_FIELD);
     return flow.submit(
         data,
         options -> caseService.executeAll(user(), reference, plan.get().commands(), options),

@@ -18,7 +18,10 @@ import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.CsrfCookie;
+import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormView;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the draft of a submitted form that was accepted, and saves the draft of one that was not:
@@ -65,12 +68,25 @@ public class DraftFilter implements ContainerResponseFilter {
       if (accepted) {
         drafts.complete(account, token.get());
       } else if (NOT_ACCEPTED_STATUSES.contains(response.getStatus())) {
-        drafts.save(account, form.orElseThrow());
+        drafts.save(account, unsaved(form.orElseThrow(), ends, response.getEntity()));
       }
     } catch (DatabaseUnavailableException | WriteConflictException unavailable) {
       // The user must still learn what became of the form itself.
       LOG.warning("A draft could not be updated, because the database was unavailable");
     }
+  }
+
+  /**
+   * Returns the answers that are still to be saved. A form that is shown again after a command has
+   * succeeded shows only those, and its draft must not offer the others a second time.
+   */
+  static RawPostedForm unsaved(RawPostedForm sent, boolean succeeded, @Nullable Object answer) {
+    return succeeded
+            && answer instanceof PageModel page
+            && page.variables().get("form") instanceof FormView shown
+            && shown.data().fields().containsKey(DraftToken.FIELD)
+        ? new RawPostedForm(sent.token(), sent.title(), shown.data().fields())
+        : sent;
   }
 
   /** Whether this request's form was accepted, so that its page shows stored values again. */
