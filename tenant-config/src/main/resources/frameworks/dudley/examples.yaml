@@ -380,6 +380,15 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: immediate-danger }, then: { refused: [DU-E-10] } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes, reasons: The criteria are met. } } }
 
+  immediate-action-needed:
+    name: Immediate action that the meeting calls for is followed up, whatever it decides about a review
+    rules: [SP-E-01]
+    from: meeting-day
+    rows:
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes } }, then: { steps: { immediate-action-followed-up: open } } }
+      - { when: { decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes } }, then: { steps: { immediate-action-followed-up: open } } }
+      - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: no } }, then: { steps: { immediate-action-followed-up: not asked } } }
+
   report-holds-the-record:
     name: The report is not sent until it gives the immediate action and the potential for improvement
     rules: [DU-G-03]

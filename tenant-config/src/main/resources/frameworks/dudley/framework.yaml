@@ -18,6 +18,7 @@ changes: >-
   What an agency says that it holds is marked as its involvement.
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
+  If a Rapid Review meeting says that immediate action is needed, the Business Manager gets a task to follow it up.
   The partnership can appoint an Independent Scrutineer, who has their own audit and diary.
 
 documents:
@@ -117,6 +118,7 @@ facts:
   place: { name: Where it happened, one of: { our-area: In Dudley, elsewhere-in-england: Elsewhere in England, outside-england: Outside England }, means: something else, personal: no }
   normally-resident: { name: Normally lives in Dudley, takes: yes or no, means: something else about the subject, personal: no }
   looked-after: { name: The child was looked after, takes: yes or no, means: something else about the subject, personal: no }
+  immediate-danger: { name: Is immediate action needed to keep children safe?, takes: yes or no, means: something else, personal: no }
   in-area: { name: The adult is in the Dudley area, takes: yes or no, means: something else, personal: no }
   adult-died: { name: The adult died, takes: yes or no, means: whether the subject died, personal: no }
   adult-abuse: { name: Abuse or neglect of the adult, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
@@ -561,9 +563,6 @@ reviews:
             level: refuse
             replaced by: the record
           immediate-danger:
-            name: Is immediate action needed to keep children safe?
-            takes: yes or no
-            personal: no
             rule: DU-E-10
             says: The meeting discusses whether any immediate action is needed to ensure children's safety.
             cites: Framework, The Rapid Review meeting
@@ -594,6 +593,19 @@ reviews:
             cites: Framework, The Rapid Review meeting
             level: refuse
             replaced by: guidance
+      immediate-action-followed-up:
+        duty: Immediate action followed up
+        task: Follow up the immediate action needed to keep children safe
+        done: Immediate action followed up
+        who: business-manager
+        when: { fact: immediate-danger, if not known: no, words: The Rapid Review meeting said that immediate action is needed }
+        even when closed: yes
+        rule: SP-E-01
+        says: When the meeting says that immediate action is needed to keep children safe, the business unit checks that it has been taken.
+        cites: Suggested practice, Immediate action
+        level: remind
+        guidance: ["Check with the agencies concerned that the action has been taken, then record it here. Candour does not contact them for you."]
+        set by case: No deadline is set.
       template-to-panel:
         duty: Template and letter sent to the national Panel
         task: Send the report to the national Panel

@@ -19,6 +19,7 @@ import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -41,9 +42,13 @@ class DemoInquorateMeetingTest {
   }
 
   private static MeetingCommand decision(String item) {
+    return decision(item, false);
+  }
+
+  private static MeetingCommand decision(String item, boolean immediateAction) {
     Map<String, Value> answers =
         Map.of(
-            "immediate-danger", new Value.YesNo(false),
+            "immediate-danger", new Value.YesNo(immediateAction),
             "reasons", new Value.Text("The criteria are met."));
     return new AgendaCommand.DecideItem(item, "cspr", answers, List.of(), Optional.empty());
   }
@@ -90,6 +95,25 @@ class DemoInquorateMeetingTest {
 
   @Test
   void can_decide_once_the_police_arrive_and_is_then_replaced() {
+    decideWithThePolice(false);
+
+    assertRefusedOnlyForItsQuorum(started());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void puts_immediate_action_on_home_only_if_it_is_needed(boolean needed) {
+    decideWithThePolice(needed);
+
+    assertThat(demo.casework.home().today(CLERK, false).orElseThrow().tasks().rows())
+        .filteredOn(task -> task.name().startsWith("Follow up the immediate action"))
+        .hasSize(needed ? 1 : 0)
+        .allSatisfy(
+            task ->
+                assertThat(task.timing().since()).contains(LondonTime.dayOf(demo.clock.instant())));
+  }
+
+  private void decideWithThePolice(boolean immediateAction) {
     String first = started();
     MeetingCommand arrival =
         new AttendanceCommand.Arrive(
@@ -99,8 +123,6 @@ class DemoInquorateMeetingTest {
             Optional.of("police"));
     DemoScriptRunner.requireSuccess(execute(first, item -> arrival));
     assertThat(meeting.find()).isEmpty();
-    DemoScriptRunner.requireSuccess(execute(first, DemoInquorateMeetingTest::decision));
-
-    assertRefusedOnlyForItsQuorum(started());
+    DemoScriptRunner.requireSuccess(execute(first, item -> decision(item, immediateAction)));
   }
 }

@@ -55,6 +55,24 @@ public final class FactUse {
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Returns the facts by which a decision raises a task: it must answer them whatever its outcome,
+   * a step depends on them, and the referral does not ask for them.
+   */
+  public static Stream<String> leftToDecision(ReviewType type) {
+    Set<String> guards =
+        type.steps().stream()
+            .flatMap(step -> step.guard().onlyWhen().stream())
+            .flatMap(Criterion::factIds)
+            .collect(Collectors.toSet());
+    return type.steps().stream()
+        .filter(Step.Decision.class::isInstance)
+        .flatMap(decision -> decision.questions().stream())
+        .filter(asked -> asked.isAsked() && asked.rule().isPresent() && asked.onlyFor().isEmpty())
+        .map(asked -> asked.field().id())
+        .filter(fact -> guards.contains(fact) && !askedByReferral(type).contains(fact));
+  }
+
   /** A policy may have one fact for a child's death and another for an adult's. */
   private static boolean concernsAnotherDeath(Step duty, Set<String> own, Meanings meanings) {
     Predicate<String> death = fact -> meanings.of(fact) == Meaning.SUBJECT_DIED;
@@ -69,9 +87,14 @@ public final class FactUse {
   }
 
   public static Set<String> factsAsked(ReviewType review) {
+    Set<String> asked = askedByReferral(review);
+    asked.addAll(inSteps(review).asked());
+    return asked;
+  }
+
+  private static Set<String> askedByReferral(ReviewType review) {
     Set<String> asked = new HashSet<>(review.referral().facts());
     review.referral().questions().forEach(question -> asked.add(question.field().id()));
-    asked.addAll(inSteps(review).asked());
     return asked;
   }
 

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.RecordFigure;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
@@ -39,7 +42,10 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
         .orElse(dated);
   }
 
-  /** A step that a delay, a cost or an impact check opens has not waited since the referral. */
+  /**
+   * A step that a delay, a cost, an impact check or a decision's answer opens has not waited since
+   * the referral.
+   */
   private Optional<LocalDate> trigger(Step step) {
     if (step.dependsOn(RecordFigure.OPEN_DELAYS)) {
       return review.delay().map(Delay::since);
@@ -56,8 +62,21 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
                           && cost.review().equals(review.review()));
     } else if (step.items().isFor(StepItems.ForEach.UNCHANGED_RESULT)) {
       entries = caseFile.journal().activeEntries(ActionPlanEvent.ImpactChecked.class);
+    } else if (step.guard().onlyWhen().isPresent()) {
+      entries = decisionsAnswering(step.guard().onlyWhen().get());
     }
     return entries.map(known -> known.happened().day()).max(LocalDate::compareTo);
+  }
+
+  private Stream<KnownEntry> decisionsAnswering(Criterion condition) {
+    return FactUse.leftToDecision(review.type())
+        .filter(fact -> condition.factIds().anyMatch(fact::equals))
+        .flatMap(
+            fact ->
+                caseFile
+                    .journal()
+                    .activeEntries(DecisionEvent.DecisionMade.class)
+                    .filter(known -> known.event().answers().containsKey(fact)));
   }
 
   /** Returns the entry that emailed a notice, if that leaves nobody to be told by other means. */

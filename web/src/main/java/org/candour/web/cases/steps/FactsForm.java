@@ -70,13 +70,22 @@ record FactsForm(CaseView view, FormData formData, List<Field> fields, EditedAns
     return new ReviewCommand.RecordFacts(changed());
   }
 
-  /** Another type's fact is included only if it has an answer, stored or sent. */
+  /**
+   * Another type's fact is included only if it has an answer, stored or sent. An answer by which a
+   * decision raises a task is left out, because only a correction of the decision should undo it.
+   */
   private static List<Field> fieldsOf(CaseView view, FormData formData) {
     Set<String> foreign =
         FactUse.foreignTo(
             view.assessment().reviews().stream().map(ReviewStatus::type).toList(),
             view.framework());
+    List<String> decided =
+        view.assessment().reviews().stream()
+            .map(ReviewStatus::type)
+            .flatMap(FactUse::leftToDecision)
+            .toList();
     return view.framework().facts().values().stream()
+        .filter(fact -> !decided.contains(fact.id()))
         .filter(
             fact ->
                 !foreign.contains(fact.id())

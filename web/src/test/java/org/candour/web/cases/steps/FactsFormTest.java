@@ -71,6 +71,16 @@ class FactsFormTest {
   }
 
   @Test
+  void cannot_undo_an_answer_by_which_a_decision_raises_a_task() {
+    CaseView view = CasePageFixture.withStep("dudley", "template-to-panel").view();
+
+    assertThat(form(view, FormData.empty()).fields())
+        .extracting(Field::id)
+        .contains("died", "nominee-tells-family")
+        .doesNotContain("immediate-danger");
+  }
+
+  @Test
   void asks_once_about_a_death_before_the_birth() {
     CaseView view =
         CasePageFixture.all()
