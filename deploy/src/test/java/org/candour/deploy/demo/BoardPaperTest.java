@@ -56,6 +56,10 @@ class BoardPaperTest {
               "to check the impact of a completed action.",
               "has waited 10 months",
               "for the Review Group to sign off the action plan.",
+              "It has also waited 10 months for the Review Group to complete the learning bulletin.",
+              "MK-2026-0007",
+              "to sign off the action plan. Its report was signed off on 12 May 2026, but is not published.",
+              "for the MK Together Team to publish the report.",
               "has 4 overdue actions.",
               "Chapter[text=Exceptions",
               "had an exception, apart from late returns",
@@ -63,11 +67,15 @@ class BoardPaperTest {
               "late or never sent",
               "The last 12 months",
               "Overdue, not yet",
+              "1 report is signed off, but not published.",
               "2 April 2026 to 1 April 2027",
               "Appendix")
+          .containsOnlyOnce("Its report was signed off")
+          .contains("for the family contact to keep a promise to the family. It has also waited")
           .containsOnlyOnce("RISK-2026-0001")
           .doesNotContainPattern("(A national duty is overdue: [^.]+\\.) \\1")
-          .contains("It has waited 9 months for the reviewer to reply to a written request.")
+          .containsOnlyOnce("for the reviewer to reply to a written request.")
+          .contains("It has also waited 9 months for the reviewer to reply to a written request.")
           .doesNotContain("Also:", "No due date");
       assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
           .asString()
@@ -82,6 +90,25 @@ class BoardPaperTest {
           .as("for a group with no members")
           .containsPattern("In the work of the Child Death Group, (nothing|\\d)")
           .doesNotContain("MK-2026-0004", "text=Child Death Group highlight report");
+    }
+  }
+
+  @Test
+  void and_overview_name_whoever_holds_up_a_task_that_cannot_start_yet() throws Exception {
+    TenantUser unit = user("dudley", "denise-harper");
+    String wait = "It has waited 9 months for the Independent Chair to consider whether to endorse";
+
+    try (ReportingFixture fixture = new ReportingFixture("dudley")) {
+      fixture.advance(
+          Duration.between(fixture.casework.now(), Instant.parse("2027-04-01T09:00:00Z")));
+
+      assertThat(done(fixture.casework.boardOverview().paperWith(unit, "")).toString())
+          .containsOnlyOnce(wait);
+      assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
+          .asString()
+          .containsSubsequence("DU-2026-0004", wait, "Send the report to the national Panel")
+          .as("a task that can start is named only in its own row")
+          .doesNotContain("to request agency returns", "It is waiting for a return");
     }
   }
 

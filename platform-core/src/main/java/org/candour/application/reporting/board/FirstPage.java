@@ -5,33 +5,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateList;
-import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.domain.rule.Sentence;
-import org.candour.engine.summary.ReviewSummary;
-import org.candour.engine.tasks.Task;
 
 /**
  * Drafts what a chair reads aloud after the position: the decisions to make, each late review, and
  * the actions of each organisation.
  *
+ * @param isAsked whether a task is among the decisions to make
  * @param sources finds the record that an item quotes
  */
 record FirstPage(
-    RequestContext request,
-    ReviewSummaries summaries,
     LateList late,
+    LateProgress progress,
+    BiPredicate<LateItem, LateTask> isAsked,
     Function<LateItem, List<CountedRow>> sources) {
 
   /** Returns the decisions, under the name of whoever must make them, such as "the board". */
@@ -79,7 +76,6 @@ record FirstPage(
   }
 
   List<PaperBlock> lateWork() {
-    Map<String, List<Task>> tasks = tasks();
     List<LateItem> other =
         late.items().stream()
             .filter(
@@ -88,64 +84,17 @@ record FirstPage(
     return Stream.of(
             block(
                 "Reviews that are late or waiting",
-                late.ofKind(LateItem.Kind.REVIEW).stream().map(item -> line(item, tasks))),
+                late.ofKind(LateItem.Kind.REVIEW).stream().map(this::line)),
             block("Actions that are late, postponed or dropped", actions()),
-            block(
-                "Other work that is late or waiting",
-                other.stream().map(item -> line(item, tasks))))
+            block("Other work that is late or waiting", other.stream().map(this::line)))
         .filter(block -> !block.lines().isEmpty())
         .toList();
   }
 
-  /** Returns the review or item of business that is late. */
-  static Optional<ReviewSummary> reviewOf(LateItem item, ReviewSummaries summaries) {
-    if (item.kind() != LateItem.Kind.REVIEW && item.kind() != LateItem.Kind.BUSINESS) {
-      return Optional.empty();
-    }
-    return summaries.includingConflicts().stream()
-        .filter(
-            row ->
-                row.imported()
-                    ? row.subject().equals(item.id())
-                    : row.reference().equals(item.reference()) && row.review().equals(item.id()))
-        .findFirst();
-  }
-
-  private Map<String, List<Task>> tasks() {
-    List<String> cases =
-        late.items().stream()
-            .flatMap(item -> reviewOf(item, summaries).stream())
-            .filter(row -> !row.imported())
-            .map(ReviewSummary::subject)
-            .distinct()
-            .toList();
-    return request.repository(TaskRepository.class).ofCases(request.partnership(), cases, Set.of());
-  }
-
-  /** A task that is not late could give away the outcome to a reader who cannot open the case. */
-  private PaperBlock.Line line(LateItem item, Map<String, List<Task>> tasks) {
-    Optional<ReviewProgressWords> progress =
-        reviewOf(item, summaries)
-            .map(
-                review ->
-                    new ReviewProgressWords(
-                        request.framework(),
-                        review,
-                        tasks.getOrDefault(review.subject(), List.of()).stream()
-                            .filter(task -> task.concerns(review.review()) && canBeDone(task))
-                            .toList(),
-                        late.day()))
-            .map(words -> words.withoutUnreached(item))
-            .map(words -> item.path().isPresent() ? words : words.onlyListedIn(item));
-    return new LateSentences(item, progress, late.day()).line().quoting(sources.apply(item));
-  }
-
-  /** Chasing and booking ahead only stand in for work that another task names. */
-  private boolean canBeDone(Task task) {
-    return task.unqueued().isCurrent(request.now())
-        && !task.rank().awaitsInputs()
-        && task.kind() != Task.Kind.CHASE
-        && task.kind() != Task.Kind.BOOK_AHEAD;
+  private PaperBlock.Line line(LateItem item) {
+    return new LateSentences(item, progress.of(item), late.day(), task -> isAsked.test(item, task))
+        .line()
+        .quoting(sources.apply(item));
   }
 
   /** Those with the most overdue actions come first. */

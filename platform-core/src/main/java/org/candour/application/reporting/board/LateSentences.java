@@ -3,6 +3,7 @@ package org.candour.application.reporting.board;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
@@ -16,8 +17,13 @@ import org.candour.domain.rule.Sentence;
  * first, such as the lack of a decision.
  *
  * @param progress empty for work that is not a review or an item of business
+ * @param isAsked whether a task is among the decisions that the paper asks for
  */
-record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, LocalDate day) {
+record LateSentences(
+    LateItem item,
+    Optional<ReviewProgressWords> progress,
+    LocalDate day,
+    Predicate<LateTask> isAsked) {
 
   SummaryLine line() {
     Optional<String> undecided = progress.flatMap(ReviewProgressWords::timeUndecided);
@@ -87,21 +93,30 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
   }
 
   private String next() {
-    LateTask worst = item.tasks().get(0);
     return progress
-        .filter(words -> worst.standing() != Standing.CHALLENGED)
-        .filter(words -> !isDatedByTask() || words.isNextLate(item))
+        .filter(this::namesNext)
         .flatMap(words -> words.next(item).map(words::sentence))
-        .orElseGet(
-            () ->
-                worst.name().equals(item.title())
-                    ? "Owner: " + worst.owner() + "."
-                    : "Next: " + worst.name() + " (" + worst.owner() + ").");
+        .orElseGet(this::worstTask);
   }
 
-  /** Whether the date in the margin is one task's, so that no other owner may be named for it. */
-  private boolean isDatedByTask() {
-    return item.lead().standing() == Standing.OVERDUE && !item.lead().ofReview();
+  /** If the date in the margin is one task's, no other owner may be named for it. */
+  private boolean namesNext(ReviewProgressWords words) {
+    return item.tasks().get(0).standing() != Standing.CHALLENGED
+        && (!item.isDatedByTask() || words.isNextLate(item));
+  }
+
+  /** Its owner is not left to answer for it alone, if it cannot start yet. */
+  private String worstTask() {
+    LateTask worst = item.tasks().get(0);
+    String owed =
+        worst.name().equals(item.title())
+            ? "Owner: " + worst.owner() + "."
+            : "To do: " + worst.name() + " (" + worst.owner() + ").";
+
+    return progress
+        .flatMap(words -> words.heldUpBy(item).map(words::sentence))
+        .map(wait -> owed + " " + wait)
+        .orElse(owed);
   }
 
   /** A board must hear of these, even if the review is waiting for something else. */
@@ -112,6 +127,17 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
                 words.missedNationalDuties(item).stream().filter(task -> !words.isNext(task, item)))
         .map(task -> "A national duty is overdue: " + task.name() + " (" + task.owner() + ").")
         .distinct();
+  }
+
+  private Stream<String> otherWaits() {
+    return progress.stream()
+        .flatMap(words -> words.otherWaits(item, task -> isNamed(task, words)).stream());
+  }
+
+  private boolean isNamed(LateTask task, ReviewProgressWords words) {
+    return (namesNext(words) ? words.isNext(task, item) : task.equals(item.tasks().get(0)))
+        || words.missedNationalDuties(item).contains(task)
+        || isAsked.test(task);
   }
 
   private String challenge() {
@@ -134,7 +160,12 @@ record LateSentences(LateItem item, Optional<ReviewProgressWords> progress, Loca
         lead.dates().map(dates -> dateLabel(lead) + LateBlocks.shortDate(dates.first())).orElse(""),
         subject(),
         position,
-        Stream.of(Stream.of(details), missedNationalDuties(), Stream.of(challenge(), reason))
+        Stream.of(
+                Stream.of(details),
+                progress.map(ReviewProgressWords::unpublished).stream(),
+                missedNationalDuties(),
+                Stream.of(challenge(), reason),
+                otherWaits())
             .flatMap(Function.identity())
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" ")),

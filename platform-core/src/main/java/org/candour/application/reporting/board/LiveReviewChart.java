@@ -72,12 +72,8 @@ record LiveReviewChart(RequestContext request, Figures figures, ReviewSummaries 
   /** These have concluded, but still have a clock running. */
   private List<ReviewSummary> awaitingPublication() {
     return figures.reviews().stream()
-        .filter(
-            review ->
-                review.signedOff().isPresent()
-                    && review.published().isEmpty()
-                    && target(review).isPresent())
-        .filter(figures.fullReviews()::isStatutoryOrDiscretionary)
+        .filter(figures.fullReviews()::awaitsPublication)
+        .filter(review -> target(review).isPresent())
         .toList();
   }
 

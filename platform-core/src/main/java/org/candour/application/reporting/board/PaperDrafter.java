@@ -17,6 +17,7 @@ import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.SummaryProjector;
@@ -219,15 +220,21 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         group.map(this::groupName).orElse("the board") + (raised.isEmpty() ? "" : " or the board");
     LateList listed = without(decisions, late);
 
+    LateProgress progress = LateProgress.read(request, summaries, listed);
+    Function<LateItem, String> mainPoint =
+        item -> progress.of(item).map(words -> words.mainPoint(item)).orElse("");
     List<PaperBlock> blocks =
-        new ArrayList<>(new LateBlocks(late, this::sources, this::mainPoint).listing(listed));
+        new ArrayList<>(new LateBlocks(late, this::sources, mainPoint).listing(listed));
     group.ifPresent(body -> blocks.set(0, withScope(blocks.get(0), body)));
     if (copy.incomplete()) {
       blocks.set(0, withWarning(blocks.get(0), copy.readers()));
     }
     if (copy.circulated()) {
       blocks.add(FirstPage.decisions(deciders, requests));
-      blocks.addAll(new FirstPage(request, summaries, listed, this::sources).lateWork());
+      blocks.addAll(
+          new FirstPage(
+                  listed, progress, (item, task) -> isAsked(decisions, item, task), this::sources)
+              .lateWork());
     }
     if (!requests.isEmpty()) {
       blocks.add(
@@ -301,19 +308,13 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                     (item.kind() == LateItem.Kind.REVIEW
                             && item.standing() != LateItem.Standing.WAITING)
                         || !item.reason().isEmpty()
-                        || !item.tasks().stream()
-                            .allMatch(
-                                task ->
-                                    decisions.stream()
-                                        .anyMatch(decision -> decision.covers(item, task))))
+                        || !item.tasks().stream().allMatch(task -> isAsked(decisions, item, task)))
             .toList());
   }
 
-  private String mainPoint(LateItem item) {
-    return FirstPage.reviewOf(item, summaries)
-        .flatMap(review -> ReviewProgressWords.timeUndecided(framework(), review, summaries.day()))
-        .map(time -> "No recorded decision after " + time + ".")
-        .orElse("");
+  private static boolean isAsked(
+      List<WaitingItems.Decision> decisions, LateItem item, LateTask task) {
+    return decisions.stream().anyMatch(decision -> decision.covers(item, task));
   }
 
   private FirstPage.Request toDecide(

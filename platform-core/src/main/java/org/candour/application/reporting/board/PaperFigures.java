@@ -75,8 +75,8 @@ record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> the
     List<CountedRow> published = figures.rows(Measure.REVIEWS_PUBLISHED);
     List<CountedRow> underWay = figures.rows(Measure.REVIEWS_UNDER_WAY);
     List<CountedRow> all = Stream.concat(published.stream(), underWay.stream()).toList();
-    String theme = themes.flatMap(this::theme).orElse("");
-    if (all.isEmpty() && theme.isEmpty()) {
+    String note = (unpublished() + " " + themes.flatMap(this::theme).orElse("")).strip();
+    if (all.isEmpty() && note.isEmpty()) {
       return Optional.empty();
     }
     List<PaperBlock.Line> lines = new ArrayList<>();
@@ -97,7 +97,16 @@ record PaperFigures(Register register, Figures figures, Optional<ThemeIndex> the
                     published.isEmpty() ? "no reviews" : Plural.count(published.size(), "review"),
                     underWay.isEmpty() ? "none is" : Plural.count(underWay.size(), "is", "are")),
             lines,
-            theme));
+            note));
+  }
+
+  /** These reviews count as neither published nor under way. */
+  private String unpublished() {
+    long reports =
+        figures.reviews().stream().filter(figures.fullReviews()::awaitsPublication).count();
+    return reports == 0
+        ? ""
+        : Plural.count(reports, "report is", "reports are") + " signed off, but not published.";
   }
 
   /** Names only a theme about practice, since others describe people. */

@@ -76,7 +76,7 @@ record ReportAudience(RequestContext request, ReviewType report, Set<String> clo
           if (blind || closed.contains(row.subject()) || row.type().equals(report.id())) {
             return Access.CONFLICT;
           }
-          return own.canOpen(row) && row.kind() != ReviewSummary.Kind.MATTER
+          return own.canSee(row) && row.kind() != ReviewSummary.Kind.MATTER
               ? Access.COUNTED
               : own.access(row);
         });

@@ -2,12 +2,15 @@ package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateTask;
 import org.candour.application.reporting.summary.PastReviewSummariser;
@@ -16,6 +19,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
@@ -26,13 +30,18 @@ import org.candour.engine.tasks.Task;
 /**
  * Says how far a review has got, and what it is waiting for.
  *
+ * @param showsDates whether the reader may know its dates and outcome
  * @param tasks those of its tasks that can be done now, and that the reader may know of
  */
 record ReviewProgressWords(
-    Framework framework, ReviewSummary review, List<Task> tasks, LocalDate day) {
+    Framework framework,
+    ReviewSummary review,
+    boolean showsDates,
+    List<Task> tasks,
+    LocalDate day) {
 
   /** Such as "4 months". Empty if it has its decision, or is not one that makes a decision. */
-  static Optional<String> timeUndecided(Framework framework, ReviewSummary review, LocalDate day) {
+  Optional<String> timeUndecided() {
     return framework
         .pathway(review.type())
         .filter(
@@ -41,8 +50,39 @@ record ReviewProgressWords(
         .map(type -> SummaryLine.time(review.referred(), day));
   }
 
-  Optional<String> timeUndecided() {
-    return timeUndecided(framework, review, day);
+  /** Says that its report is signed off but unpublished. Empty if it is not. */
+  String unpublished() {
+    return review
+        .signedOff()
+        .filter(any -> showsDates && new FullReviews(framework).awaitsPublication(review))
+        .map(
+            signed ->
+                "Its report was signed off on " + Sentence.day(signed) + ", but is not published.")
+        .orElse("");
+  }
+
+  /** Says what a table of its late tasks would not show. May be empty. */
+  String mainPoint(LateItem item) {
+    return Stream.of(
+            timeUndecided().map(time -> "No recorded decision after " + time + ".").orElse(""),
+            unpublished(),
+            heldUpBy(item).map(this::sentence).orElse(""))
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the task that comes next, if the worst of the late ones cannot start yet. */
+  Optional<Task> heldUpBy(LateItem item) {
+    LateTask worst = item.tasks().get(0);
+    boolean canStart =
+        worst.standing() == LateItem.Standing.CHALLENGED
+            || tasks.stream()
+                .anyMatch(
+                    task ->
+                        task.step().equals(worst.step())
+                            || listed(task, item).filter(worst::equals).isPresent());
+
+    return canStart ? Optional.empty() : next(item);
   }
 
   /** Returns the duty to send the outcome, if that is what its overdue time limit still needs. */
@@ -53,28 +93,80 @@ record ReviewProgressWords(
     }
     return framework.pathway(review.type()).stream()
         .flatMap(type -> FirstLimit.stepsOf(type).stream())
-        .filter(step -> item.tasks().stream().anyMatch(task -> task.name().equals(step.taskName())))
+        .filter(step -> item.tasks().stream().anyMatch(task -> task.step().equals(step.id())))
         .filter(Step.Obligation.class::isInstance)
         .map(Step.Obligation.class::cast)
         .filter(duty -> !duty.recipients().isEmpty())
         .findFirst();
   }
 
-  /**
-   * Returns the oldest task, among those that are furthest behind. A decision waits for its returns
-   * before anything else.
-   */
   Optional<Task> next(LateItem item) {
-    LateItem.Standing worst = item.lead().standing();
+    return tasks.stream().min(mostPressing(item));
+  }
+
+  /**
+   * A decision waits for its returns before anything else. Then come the task whose date is in the
+   * margin, and the oldest among those that are furthest behind.
+   */
+  private Comparator<Task> mostPressing(LateItem item) {
+    LateTask lead = item.lead();
     boolean undecided = timeUndecided().isPresent();
-    return tasks.stream()
-        .min(
-            Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
-                .thenComparing(
-                    task -> listed(task, item).filter(late -> late.standing() == worst).isEmpty())
-                .thenComparing(task -> listed(task, item).isEmpty())
-                .thenComparing(this::readySince)
-                .thenComparing(task -> task.rank().position()));
+
+    return Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
+        .thenComparing(
+            task ->
+                listed(task, item)
+                    .filter(late -> item.isDatedByTask() && late.equals(lead))
+                    .isEmpty())
+        .thenComparing(
+            task -> listed(task, item).filter(late -> late.standing() == lead.standing()).isEmpty())
+        .thenComparing(task -> listed(task, item).isEmpty())
+        .thenComparing(this::readySince)
+        .thenComparing(task -> task.rank().position());
+  }
+
+  /**
+   * Names each owner's most pressing late task that can be done now, and counts the rest. Work that
+   * is owed several times is one wait.
+   *
+   * @param isNamed whether the paper names a late task elsewhere
+   */
+  List<String> otherWaits(LateItem item, Predicate<LateTask> isNamed) {
+    List<Task> waits =
+        firstOfEach(
+            tasks.stream()
+                .filter(
+                    task ->
+                        listed(task, item)
+                            .filter(late -> late.isBehind() && !isNamed.test(late))
+                            .isPresent())
+                .sorted(mostPressing(item)),
+            this::work);
+    List<Task> named = firstOfEach(waits.stream(), this::owner);
+    int more = waits.size() - named.size();
+    String rest =
+        "At least " + Plural.count(more, "more task is", "more tasks are") + " late or waiting.";
+
+    return Stream.concat(
+            named.stream().map(task -> sentence(task, "also ")),
+            Stream.of(rest).filter(any -> more > 0))
+        .toList();
+  }
+
+  private static List<Task> firstOfEach(Stream<Task> ordered, Function<Task, Object> key) {
+    return List.copyOf(
+        ordered
+            .collect(
+                Collectors.toMap(key, task -> task, (first, later) -> first, LinkedHashMap::new))
+            .values());
+  }
+
+  private String work(Task task) {
+    return forOwner(task).orElseGet(() -> withOwner(task));
+  }
+
+  private String withOwner(Task task) {
+    return name(task) + " (" + owner(task).nameIn(framework) + ").";
   }
 
   /** Returns what is overdue under a national rule, apart from the review's own time limits. */
@@ -85,11 +177,11 @@ record ReviewProgressWords(
                 type ->
                     type.steps().stream().filter(step -> !FirstLimit.stepsOf(type).contains(step)))
             .filter(step -> step.limits().stream().anyMatch(limit -> limit.rule().national()))
-            .map(Step::taskName)
+            .map(Step::id)
             .collect(Collectors.toSet());
     return item.tasks().stream()
         .filter(task -> task.standing() == LateItem.Standing.OVERDUE && !task.ofReview())
-        .filter(task -> national.contains(task.name()))
+        .filter(task -> national.contains(task.step()))
         .toList();
   }
 
@@ -112,6 +204,7 @@ record ReviewProgressWords(
     return new ReviewProgressWords(
         framework,
         review,
+        showsDates,
         tasks.stream().filter(task -> listed(task, item).isPresent()).toList(),
         day);
   }
@@ -124,7 +217,7 @@ record ReviewProgressWords(
             task.kind() == Task.Kind.RETURN
                 && late.contains(OwedTask.addContactFor(owner(task).nameIn(framework)));
     return new ReviewProgressWords(
-        framework, review, tasks.stream().filter(unreached.negate()).toList(), day);
+        framework, review, showsDates, tasks.stream().filter(unreached.negate()).toList(), day);
   }
 
   private Optional<LateTask> listed(Task task, LateItem item) {
@@ -136,12 +229,17 @@ record ReviewProgressWords(
 
   /** Returns a whole sentence about a task. */
   String sentence(Task task) {
+    return sentence(task, "");
+  }
+
+  private String sentence(Task task, String adverb) {
     if (task.kind().isForAgency()) {
-      return "It is waiting " + forAgencies(task);
+      return "It is " + adverb + "waiting " + forAgencies(task);
     }
+
     return forOwner(task)
-        .map(words -> "It has waited " + timeWaited(task) + " " + words)
-        .orElseGet(() -> "Next: " + name(task) + " (" + owner(task).nameIn(framework) + ").");
+        .map(words -> "It has " + adverb + "waited " + timeWaited(task) + " " + words)
+        .orElseGet(() -> Sentence.capitalise(adverb + "to do: ") + withOwner(task));
   }
 
   String timeWaited(Task task) {

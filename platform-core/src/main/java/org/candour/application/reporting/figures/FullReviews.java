@@ -169,6 +169,14 @@ public final class FullReviews {
     return dates.filter(day -> review.isRunning() && day.isAfter(begun(review))).findFirst();
   }
 
+  /** Whether an open full review's report is signed off, but has yet to be published. */
+  public boolean awaitsPublication(ReviewSummary review) {
+    return review.isRunning()
+        && review.signedOff().isPresent()
+        && review.published().isEmpty()
+        && isStatutoryOrDiscretionary(review);
+  }
+
   /** Whether a full review has neither concluded nor ended unfinished. */
   static boolean isUnderWay(ReviewSummary review) {
     return review.isRunning() && reported(review).isEmpty();

@@ -55,6 +55,7 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
   public List<LateTask> tasks(LateSources sources) {
     return List.of(
         new LateTask(
+            "",
             origin(sources.canOpen(review)),
             ActionOwnership.name(action, sources.request().framework().register()),
             action.dates().map(DueDates::first),

@@ -56,6 +56,11 @@ public record LateItem(
         .orElse(worst);
   }
 
+  /** Whether it is overdue by one task's date, rather than by its own time limit. */
+  public boolean isDatedByTask() {
+    return lead().standing() == Standing.OVERDUE && !lead().ofReview();
+  }
+
   LateCounts.Key key() {
     return LateCounts.Key.of(
         kind,

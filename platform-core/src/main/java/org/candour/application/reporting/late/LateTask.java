@@ -13,6 +13,7 @@ import org.candour.engine.summary.OwedTask;
 /**
  * One task of a piece of late work. Only an action's name differs between readers.
  *
+ * @param step the id of its step; empty for an action
  * @param name for an action, where it comes from
  * @param owner a post, a group or the policy's name for an agency
  * @param first its first due date or, if it has none, the day on which it arose
@@ -20,6 +21,7 @@ import org.candour.engine.summary.OwedTask;
  * @param ofReview whether its date is the time limit of the review as a whole
  */
 public record LateTask(
+    String step,
     String name,
     String owner,
     Optional<LocalDate> first,
@@ -29,14 +31,22 @@ public record LateTask(
     String status,
     boolean ofReview) {
 
+  /** Whether its date has passed or, without one, it has waited too long. */
+  public boolean isBehind() {
+    return standing == Standing.OVERDUE
+        || standing == Standing.PAST_TARGET
+        || standing == Standing.WAITING;
+  }
+
   LateTask named(String other) {
-    return new LateTask(other, owner, first, dates, target, standing, status, ofReview);
+    return new LateTask(step, other, owner, first, dates, target, standing, status, ofReview);
   }
 
   static LateTask of(OwedTask task, RequestContext request) {
     OwedTask.Timing timing = task.timing();
     Standing standing = standingOf(timing, request.now()).orElse(Standing.DELAYED);
     return new LateTask(
+        task.step(),
         task.name(),
         task.owner().nameIn(request.framework()),
         Optional.of(timing.first()),

@@ -71,7 +71,15 @@ class PaperLayoutTest {
   private static LateTask task(String name, int daysLate, boolean ofReview) {
     Optional<LocalDate> due = Optional.of(DAY.minusDays(daysLate));
     return new LateTask(
-        name, "Police", due, due.map(DueDates::of), false, Standing.OVERDUE, "Overdue", ofReview);
+        "",
+        name,
+        "Police",
+        due,
+        due.map(DueDates::of),
+        false,
+        Standing.OVERDUE,
+        "Overdue",
+        ofReview);
   }
 
   @Test
@@ -96,6 +104,7 @@ class PaperLayoutTest {
     LateTask police = task("Return", 9, false);
     LateTask health =
         new LateTask(
+            "",
             "Return",
             "Health",
             police.first(),
@@ -196,7 +205,7 @@ class PaperLayoutTest {
     LocalDate first = DAY.minusMonths(1);
     DueDates dates = new DueDates(first, first, DAY.plusMonths(1));
     return new LateTask(
-        "", "Police", Optional.of(first), Optional.of(dates), false, standing, "", false);
+        "", "", "Police", Optional.of(first), Optional.of(dates), false, standing, "", false);
   }
 
   @Test

@@ -76,6 +76,7 @@ class LateNamesTest {
   private static LateItem item(LateItem.Kind kind, String name) {
     LateTask task =
         new LateTask(
+            "",
             name,
             "Police",
             Optional.of(DAY),

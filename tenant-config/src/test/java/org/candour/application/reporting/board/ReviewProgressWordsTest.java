@@ -1,0 +1,88 @@
+package org.candour.application.reporting.board;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.LateItem.Standing;
+import org.candour.application.reporting.late.LateTask;
+import org.candour.config.PolicyFixtures;
+import org.candour.domain.framework.Framework;
+import org.candour.engine.summary.ReviewConcepts;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("What the board is told of a late review")
+class ReviewProgressWordsTest {
+  private static final LocalDate DAY = LocalDate.of(2026, 9, 1);
+  private static final Optional<LocalDate> MAY = Optional.of(LocalDate.of(2026, 5, 12));
+  private static final Framework POLICY =
+      PolicyFixtures.parse(PolicyFixtures.bundled("mk-together").text());
+
+  @Test
+  void a_national_duty_is_known_by_its_step_whatever_its_task_is_called() {
+    LateTask renamed = overdue("serious-incident-notification", "Tell the Panel");
+    LateTask namesake = overdue("local", "Submit the serious incident notification");
+    LateItem item =
+        new LateItem(
+            LateItem.Kind.REVIEW,
+            "review-1",
+            "Review",
+            "T-1",
+            "T-1",
+            Standing.OVERDUE,
+            List.of(renamed, namesake),
+            "",
+            "",
+            Optional.empty(),
+            "");
+
+    assertThat(signedOff(Optional.empty(), true).missedNationalDuties(item))
+        .containsExactly(renamed);
+  }
+
+  @Test
+  void a_report_is_called_unpublished_until_it_is_published() {
+    assertThat(signedOff(Optional.empty(), true).unpublished())
+        .isEqualTo("Its report was signed off on 12 May 2026, but is not published.");
+    assertThat(signedOff(MAY, true).unpublished()).isEmpty();
+  }
+
+  @Test
+  void a_sign_off_is_kept_from_a_reader_who_may_not_know_the_outcome() {
+    assertThat(signedOff(Optional.empty(), false).unpublished()).isEmpty();
+  }
+
+  private static LateTask overdue(String step, String name) {
+    return new LateTask(
+        step, name, "Council", MAY, Optional.empty(), false, Standing.OVERDUE, "Overdue", false);
+  }
+
+  private static ReviewProgressWords signedOff(Optional<LocalDate> published, boolean showsDates) {
+    Set<String> outcome = ReviewConcepts.STATUTORY_OUTCOMES;
+    ReviewSummary review =
+        new ReviewSummary(
+            "case",
+            "T-1",
+            "review-1",
+            ReviewSummary.Kind.REVIEW,
+            "child-rapid-review",
+            "Rapid review",
+            "rapid review",
+            DAY.minusYears(1),
+            Optional.of(new ReviewSummary.Decision("lcspr", "Hold a review", outcome, MAY)),
+            Optional.empty(),
+            MAY,
+            published,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+
+    return new ReviewProgressWords(POLICY, review, showsDates, List.of(), DAY);
+  }
+}
