@@ -44,8 +44,8 @@ class DesignLoadBenchmark {
 
   private final int partnerships = HostedService.size("partnerships", 300);
   private final int cases = HostedService.size("cases", 150_000);
-  private final int users = HostedService.size("users", 300);
-  private final int aimUsers = users * 5 / 3;
+  private final int users = HostedService.size("users", 500);
+  private final int aimUsers = users * 3 / 2;
   private final Duration duration = Duration.ofSeconds(HostedService.size("duration", 120));
   private final Duration warmUp = Duration.ofSeconds(HostedService.size("warmup", 240));
   private final Set<String> stages =
@@ -178,7 +178,7 @@ class DesignLoadBenchmark {
 
   private void aim(LoadedNode node) throws Exception {
     try (LoadGenerator load = new LoadGenerator(node.users(aimUsers), EVERY, Duration.ZERO)) {
-      sleep(duration.dividedBy(6)); // the added users have other roles, whose code is still cold
+      sleep(duration.dividedBy(6)); // each added user first finds their cases on Home
       LoadResult result = measure(node, load, duration.dividedBy(2));
       result.print(aimUsers + " users, with the same work");
       printVerdict("aim", result);
