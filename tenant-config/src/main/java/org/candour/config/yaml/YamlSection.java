@@ -240,44 +240,7 @@ public final class YamlSection {
    * as {@code report.summary} is a key directly within another.
    */
   public boolean hasAnywhere(List<String> sought) {
-    return hasAnywhere(keys, Set.copyOf(sought));
-  }
-
-  private static boolean hasAnywhere(YamlNode node, Set<String> sought) {
-    if (node instanceof YamlNode.Keys mapping) {
-      return mapping.entries().entrySet().stream()
-          .anyMatch(
-              entry ->
-                  sought.contains(entry.getKey())
-                      || hasChild(entry.getKey(), entry.getValue().value(), sought)
-                      || hasAnywhere(entry.getValue().value(), sought));
-    }
-    if (node instanceof YamlNode.Text text) {
-      return sought.contains(text.text());
-    }
-    return node instanceof YamlNode.Items list
-        && list.items().stream().anyMatch(item -> hasAnywhere(item, sought));
-  }
-
-  private static boolean hasChild(String parent, YamlNode node, Set<String> sought) {
-    return sought.stream()
-        .anyMatch(
-            word ->
-                word.startsWith(parent)
-                    && word.startsWith(".", parent.length())
-                    && holds(node, word.substring(parent.length() + 1)));
-  }
-
-  /** Whether a word is one of a node's keys, its value, or an item of its list. */
-  private static boolean holds(YamlNode node, String word) {
-    if (node instanceof YamlNode.Keys mapping) {
-      return mapping.entries().containsKey(word);
-    }
-    if (node instanceof YamlNode.Items list) {
-      return list.items().stream()
-          .anyMatch(item -> item instanceof YamlNode.Text && holds(item, word));
-    }
-    return node instanceof YamlNode.Text text && text.text().equals(word);
+    return SoughtWords.of(sought).areIn(keys);
   }
 
   public List<String> strings(String key) {
