@@ -195,6 +195,23 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   }
 
   @Override
+  public Found pressing(
+      PartnershipId partnership,
+      AccessScope scope,
+      Instant before,
+      Instant now,
+      int minimum,
+      int maximum) {
+    OwnRows own = ownRows(partnership, scope, due(DueFilter.all(), now), BY_DATE, maximum);
+    long pressing =
+        own.rows().stream()
+            .filter(row -> row.task().dueBefore().orElseThrow().isBefore(before))
+            .count();
+    int wanted = (int) Math.max(minimum, Math.min(maximum, pressing));
+    return new Found(withCases(partnership, own.rows(), SOONEST, wanted), own.total());
+  }
+
+  @Override
   public long countDated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, long maximum) {
     if (scope.responsibleParty().isEmpty()) {
@@ -343,19 +360,32 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       String indexOrder,
       Comparator<Row> order,
       int maximum) {
+    OwnRows own = ownRows(partnership, scope, condition, indexOrder, maximum);
+    return new Found(withCases(partnership, own.rows(), order, maximum), own.total());
+  }
+
+  /** Unsorted rows that include the first of a list, and its total as in {@link Found}. */
+  private record OwnRows(List<Row> rows, int total) {}
+
+  private OwnRows ownRows(
+      PartnershipId partnership,
+      AccessScope scope,
+      Condition condition,
+      String indexOrder,
+      int maximum) {
     if (scope.responsibleParty().isEmpty()) {
-      return new Found(List.of(), 0);
+      return new OwnRows(List.of(), 0);
     }
     Condition owned = condition.ownedBy(scope);
     List<Object> values = new ArrayList<>();
     String any = ofAnyOwner(partnership, scope, owned, values);
     if (maximum == 0) {
-      return new Found(List.of(), (int) sql.countUpTo(any, values, COUNT_CAP + 1L));
+      return new OwnRows(List.of(), (int) sql.countUpTo(any, values, COUNT_CAP + 1L));
     }
     values.add(COUNT_CAP + 1);
     List<Row> few = rows(SELECT + any + " limit ?", values);
     if (few.size() <= COUNT_CAP) {
-      return new Found(withCases(partnership, few, order, maximum), few.size());
+      return new OwnRows(few, few.size());
     }
     values = new ArrayList<>();
     List<String> ranges = new ArrayList<>();
@@ -372,9 +402,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
               + " limit ?)");
       values.add(maximum);
     }
-    return new Found(
-        withCases(partnership, rows(String.join(" union all ", ranges), values), order, maximum),
-        few.size());
+    return new OwnRows(rows(String.join(" union all ", ranges), values), few.size());
   }
 
   private static String ofAnyOwner(

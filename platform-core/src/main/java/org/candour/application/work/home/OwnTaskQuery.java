@@ -65,8 +65,7 @@ final class OwnTaskQuery {
 
   /** Returns all that are overdue or due today, then others up to {@code size} rows in all. */
   ListRows.Page<ListedTask> pressing(int size) {
-    ListRows.Page<ListRows.WorkRow> first =
-        dated.first(Math.max(size, dated.countDueByTonight(MAX_PRESSING)));
+    ListRows.Page<ListRows.WorkRow> first = dated.pressing(size, MAX_PRESSING);
     ListRows.Page<ListRows.OpenTask> undated = undated(size - first.rows().size());
     List<ListedTask> tasks = merge(sharingRows(), first.rows(), undated.rows());
     Instant tonight = LondonTime.endOf(LondonTime.dayOf(now));

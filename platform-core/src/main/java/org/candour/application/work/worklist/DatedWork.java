@@ -110,7 +110,28 @@ sealed interface DatedWork {
 
     /** Returns the first rows. Their total is exact up to {@link TaskRepository#COUNT_CAP}. */
     ListRows.Page<ListRows.WorkRow> first(int maximum) {
-      TaskRepository.Found found = find(DueFilter.all(), maximum);
+      return first(find(DueFilter.all(), maximum), maximum);
+    }
+
+    /**
+     * Returns the rows that are due before an instant, within the limits on their number.
+     *
+     * @param others how many rows from elsewhere are due by then, and need room on the page
+     */
+    ListRows.Page<ListRows.WorkRow> pressing(
+        Instant before, long others, int minimum, int maximum) {
+      TaskRepository.Found found =
+          tasks().pressing(request.partnership(), scope, before, request.now(), minimum, maximum);
+      long due =
+          Stream.concat(
+                  found.first().stream().flatMap(item -> item.task().dueBefore().stream()),
+                  recurring.stream().map(DueRow::dueAt))
+              .filter(before::isAfter)
+              .count();
+      return first(found, (int) Math.max(minimum, Math.min(maximum, due + others)));
+    }
+
+    private ListRows.Page<ListRows.WorkRow> first(TaskRepository.Found found, int maximum) {
       return new ListRows.Page<>(
           rows(DueFilter.all(), found, 0, maximum), 1, maximum, found.total() + recurring.size());
     }

@@ -53,14 +53,11 @@ public final class OwnWork {
     return all.total(due);
   }
 
-  /** Counts the work that is due by the end of today, stopping at {@code maximum}. */
-  public int countDueByTonight(int maximum) {
+  /** Returns the work that is due by the end of today, within the limits on the number of rows. */
+  public ListRows.Page<ListRows.WorkRow> pressing(int minimum, int maximum) {
     Instant after = LondonTime.endOf(request.today()).plusSeconds(1);
-    return (int)
-        Math.min(
-            maximum,
-            dated.count(DueFilter.between(Optional.empty(), Optional.of(after)), maximum)
-                + all.unworded().filter(row -> row.dueBefore().isBefore(after)).count());
+    long personal = all.unworded().filter(row -> row.dueBefore().isBefore(after)).count();
+    return all.withPersonalItems(dated.pressing(after, personal, minimum, maximum));
   }
 
   /** Returns the first due date that is still to come. */

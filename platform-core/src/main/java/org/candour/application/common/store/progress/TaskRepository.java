@@ -79,6 +79,18 @@ public interface TaskRepository {
   Found dated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, int maximum);
 
+  /**
+   * Returns the soonest of the scope's own current tasks: those that are due before an instant, but
+   * no fewer than {@code minimum} and no more than {@code maximum}.
+   */
+  Found pressing(
+      PartnershipId partnership,
+      AccessScope scope,
+      Instant before,
+      Instant now,
+      int minimum,
+      int maximum);
+
   /** Counts what {@link #dated} finds, stopping at {@code maximum}. */
   long countDated(
       PartnershipId partnership, AccessScope scope, DueFilter dates, Instant now, long maximum);
