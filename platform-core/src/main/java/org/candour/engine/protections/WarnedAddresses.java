@@ -71,7 +71,7 @@ public final class WarnedAddresses {
    * is then known by its record, which is written with the entry that makes it unsafe.
    */
   static Set<AnswerKey> in(Journal journal) {
-    return everWarned(journal) || carriedIn(journal).findAny().isPresent()
+    return mayHideAny(journal)
         ? journal
             .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
             .covered
@@ -110,6 +110,11 @@ public final class WarnedAddresses {
       }
     }
     return keys;
+  }
+
+  /** A quick test that most cases fail. If it is false, no address in the case is hidden. */
+  public static boolean mayHideAny(Journal journal) {
+    return everWarned(journal) || carriedIn(journal).findAny().isPresent();
   }
 
   /** Whether a case has recorded a warning for anyone, even if it has been lifted. */

@@ -76,8 +76,11 @@ public record FamilyMemberView(
 
   /** Other readers are not told, because it could point to a safety warning. */
   private static boolean isAddressHidden(CaseView view, FamilyMember member) {
-    return FamilyPermissions.canChange(view)
-        && new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings())
+    Journal journal = Journal.of(view.history());
+    return member.address().isPresent()
+        && FamilyPermissions.canChange(view)
+        && WarnedAddresses.mayHideAny(journal.whole())
+        && new WarnedAddresses(journal, view.frameworks().meanings())
             .hides(member.id(), Long.MAX_VALUE);
   }
 
