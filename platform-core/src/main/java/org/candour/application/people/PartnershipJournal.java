@@ -83,10 +83,9 @@ public record PartnershipJournal(
 
   /** Returns the roster as if every name, address and declaration had been erased. */
   public Roster rosterWithoutPersonalValues() {
-    return PeopleEngine.roster(
-        data.withoutPersonalValues(
-            JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership)),
-        Instant.MAX);
+    return data.withoutPersonalValues(
+            JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership))
+        .derive(Roster.class, journal -> PeopleEngine.roster(journal, Instant.MAX));
   }
 
   /** Returns a person's name. The journal is read only for someone just added. */

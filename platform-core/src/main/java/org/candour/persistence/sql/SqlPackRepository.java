@@ -3,9 +3,14 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.store.WriteConflictException;
+import org.candour.application.common.store.files.FileRow.Scan;
 import org.candour.application.meetings.packs.PackCopyRow;
 import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackFailure;
@@ -20,6 +25,21 @@ import org.candour.proof.ByteString;
 /** The JDBC repository for packs and their generated files. */
 public record SqlPackRepository(Sql sql) implements PackRepository {
   private static final String WHERE_COPY = " where partnership = ? and pack = ? and readers = ?";
+
+  /** A row for each sent pack of a meeting and each case on its agenda. */
+  private static final String SENT_MEETINGS =
+      """
+      select m.body, m.meeting, concat_ws(' ', k.id, k.laid is null, hex(c.tag),
+          (select hex(e.hash) from journal_entry e
+            where e.partnership = k.partnership and e.subject = k.subject order by e.place desc limit 1),
+          (select count(*) from attached_file f where f.partnership = m.partnership and f.scan = ?)) as version
+        from meeting m
+        join pack k on k.partnership = m.partnership and k.sent_at is not null
+          and k.about = concat(m.body, '/', m.meeting)
+        left join meeting_item i on i.partnership = m.partnership and i.body = m.body and i.meeting = m.meeting
+        left join review_case c on c.partnership = i.partnership and c.id = i.case_id
+        where m.partnership = ? and m.starts_at >= ?
+        order by m.starts_at, m.meeting""";
 
   @Override
   public void begin(PartnershipId partnership, PackRow pack) {
@@ -44,13 +64,22 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   }
 
   @Override
-  public List<PackTarget.OfMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from) {
-    return sql.query(
-        "select m.body, m.meeting from meeting m where m.partnership = ? and m.starts_at >= ? and exists"
-            + " (select 1 from pack k where k.partnership = m.partnership and k.sent_at is not null"
-            + " and k.about = concat(m.body, '/', m.meeting)) order by m.starts_at, m.meeting",
-        row -> new PackTarget.OfMeeting(row.getString("body"), row.getString("meeting")),
-        List.of(partnership, SqlTimestamps.forComparison(from)));
+  public List<SentMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from) {
+    List<Map.Entry<PackTarget.OfMeeting, String>> rows =
+        sql.query(
+            SENT_MEETINGS,
+            row ->
+                Map.entry(
+                    new PackTarget.OfMeeting(row.getString("body"), row.getString("meeting")),
+                    row.getString("version")),
+            List.of(Scan.WAITS.name(), partnership, SqlTimestamps.forComparison(from)));
+    Map<PackTarget.OfMeeting, Set<String>> versions = new LinkedHashMap<>();
+    rows.forEach(
+        row ->
+            versions.computeIfAbsent(row.getKey(), target -> new HashSet<>()).add(row.getValue()));
+    return versions.entrySet().stream()
+        .map(meeting -> new SentMeeting(meeting.getKey(), Set.copyOf(meeting.getValue())))
+        .toList();
   }
 
   @Override

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.PersonalValueEraser;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.PartnershipRepository;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.StoredCalendar;
@@ -64,7 +66,7 @@ public final class PartnershipData {
   private final FrameworkHistory history;
   private final WorkingCalendar calendar;
   private final Appointments appointments;
-  private final boolean closed;
+  private final PartnershipRepository.Newest newest;
   private final boolean hasAccountRequests;
   private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
   private final Map<LocalDate, Map<PersonId, Set<PersonId>>> coverByDay = new HashMap<>();
@@ -97,7 +99,7 @@ public final class PartnershipData {
     this.history = data.history();
     this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
     this.appointments = data.appointments();
-    this.closed = data.newest().closed();
+    this.newest = data.newest();
     this.hasAccountRequests = data.hasAccountRequests();
     this.names = Optional.of(data.names());
     this.reached = data.reached();
@@ -124,6 +126,16 @@ public final class PartnershipData {
 
   public CaseLoader cases() {
     return cases;
+  }
+
+  /**
+   * Returns a result that this node has just worked out from the same inputs, or else works it out.
+   *
+   * @param inputs the versions of all that it reads, apart from the policy, calendar and people
+   */
+  public <T> T recentResult(Object inputs, Instant now, Class<T> type, Supplier<T> work) {
+    ResultCache.Key key = new ResultCache.Key(partnershipId, newest, inputs);
+    return referenceDataCache.results().get(key, now, type, work);
   }
 
   PersonAccounts accounts() {
@@ -197,7 +209,7 @@ public final class PartnershipData {
 
   /** Returns whether the partnership is closed, and so read-only. */
   public boolean closed() {
-    return closed;
+    return newest.closed();
   }
 
   /** Returns whether any account had asked to be confirmed when this transaction began. */
@@ -241,13 +253,14 @@ public final class PartnershipData {
   }
 
   /** Returns a body's or the partnership's entries as if every personal value had been erased. */
-  public List<JournalEntry> withoutPersonalValues(JournalSubject subject, String id) {
-    return JournalReader.withPersonalValues(
-        referenceDataCache
-            .sharedJournals()
-            .load(partnershipId, subject, id, tx.journals())
-            .entries(),
-        List.of());
+  public Journal withoutPersonalValues(JournalSubject subject, String id) {
+    return referenceDataCache
+        .sharedJournals()
+        .load(partnershipId, subject, id, tx.journals())
+        .entries()
+        .derive(
+            Journal.class,
+            stored -> Journal.of(JournalReader.withPersonalValues(stored, List.of())));
   }
 
   private StoredJournal uncached(JournalSubject subject, String id) {

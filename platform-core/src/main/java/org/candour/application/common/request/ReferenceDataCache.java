@@ -54,6 +54,7 @@ public class ReferenceDataCache {
   private final AssessmentCache assessments = new AssessmentCache();
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
   private final IdentifierCache identifiers = new IdentifierCache();
+  private final ResultCache results = new ResultCache();
   private final PolicyTextService texts;
   private final UnaryOperator<Instant> listedAt;
 
@@ -245,6 +246,10 @@ public class ReferenceDataCache {
 
   IdentifierCache identifiers() {
     return identifiers;
+  }
+
+  ResultCache results() {
+    return results;
   }
 
   CaseJournalCache caseJournals() {

@@ -14,9 +14,16 @@ import org.candour.engine.meetings.MeetingStatus;
  * business unit is asked to send late papers exactly when there are some to send.
  */
 public record LatePapers(RequestContext request) {
+  /** A meeting that has something to send. */
+  public record Waiting(PackTarget.OfMeeting meeting, String bodyName, EventTime startsAt) {}
+
+  /** What one person could send to a meeting, until the time when it ends. */
+  private record Check(Optional<Waiting> waiting, Instant until) {
+    static final Check NOTHING = new Check(Optional.empty(), Instant.MAX);
+  }
 
   /** Returns the meetings that have not ended, and have something that the caller could send. */
-  public List<MeetingStatus> waiting() {
+  public List<Waiting> waiting() {
     if (!request.caller().inBusinessUnit() || !PackService.canCreate(request.caller())) {
       return List.of();
     }
@@ -24,22 +31,31 @@ public record LatePapers(RequestContext request) {
         .repository(PackRepository.class)
         .sentForMeetingsFrom(request.partnership(), LondonTime.startOf(request.today()))
         .stream()
-        .flatMap(target -> outOfDate(target).stream())
+        .map(this::recentCheck)
+        .filter(check -> request.now().isBefore(check.until()))
+        .flatMap(check -> check.waiting().stream())
         .toList();
   }
 
-  private Optional<MeetingStatus> outOfDate(PackTarget.OfMeeting target) {
+  /** A check assembles the whole pack, which is too much work for every visit to the home page. */
+  private Check recentCheck(PackRepository.SentMeeting sent) {
+    List<Object> inputs = List.of(sent, request.person(), request.today());
+    return request
+        .data()
+        .recentResult(inputs, request.now(), Check.class, () -> check(sent.target()));
+  }
+
+  private Check check(PackTarget.OfMeeting target) {
     return PackContent.of(request, target, request.now())
-        .flatMap(
-            content ->
-                content
-                    .atMeeting()
-                    .filter(
-                        meeting ->
-                            !meeting.status().cancelled() && request.now().isBefore(end(meeting)))
-                    .filter(
-                        meeting -> !PackPreparer.of(request, target, content).unsent().isEmpty()))
-        .map(MeetingView::status);
+        .filter(content -> !PackPreparer.of(request, target, content).unsent().isEmpty())
+        .flatMap(PackContent::atMeeting)
+        .filter(meeting -> !meeting.status().cancelled())
+        .map(meeting -> new Check(Optional.of(waiting(target, meeting.status())), end(meeting)))
+        .orElse(Check.NOTHING);
+  }
+
+  private static Waiting waiting(PackTarget.OfMeeting target, MeetingStatus status) {
+    return new Waiting(target, status.bodyName(), status.startsAt());
   }
 
   private static Instant end(MeetingView meeting) {

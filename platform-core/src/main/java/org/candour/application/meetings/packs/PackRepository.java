@@ -2,6 +2,7 @@ package org.candour.application.meetings.packs;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -21,7 +22,15 @@ public interface PackRepository {
   /**
    * Returns the meetings that start at or after an instant and have a sent pack, earliest first.
    */
-  List<PackTarget.OfMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from);
+  List<SentMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from);
+
+  /**
+   * A meeting that has a sent pack.
+   *
+   * @param versions differ once the body's journal, a case on the agenda, a sent pack or the number
+   *     of files that await a scan has changed
+   */
+  record SentMeeting(PackTarget.OfMeeting target, Set<String> versions) {}
 
   /**
    * Gives an unsent pack its new creator and time, and discards its layout and files.

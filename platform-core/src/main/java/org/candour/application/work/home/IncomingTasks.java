@@ -199,12 +199,13 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
     return new LatePapers(request)
         .waiting().stream()
             .map(
-                meeting ->
+                late ->
                     new ListedTask(
                         Kind.LATE_PAPERS,
                         "Send the late papers",
-                        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
-                        TaskPaths.of("meetings", meeting.body(), meeting.meeting(), "packs"),
+                        late.bodyName() + ", " + late.startsAt().displayText(),
+                        TaskPaths.of(
+                            "meetings", late.meeting().body(), late.meeting().meeting(), "packs"),
                         Timing.WAITING));
   }
 
