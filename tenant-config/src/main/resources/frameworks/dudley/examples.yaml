@@ -289,6 +289,7 @@ examples:
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: not-involved }, then: { steps: { scoping-returned: open } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: involvement }, then: { marked: { note: [DU-L-02] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-secured }, then: { marked: { note: [DU-L-03] } } }
+      - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, answers: { records-secured: no } }, then: { marked: { note: [DU-L-03] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
 
   key-events:

@@ -19,6 +19,7 @@ changes: >-
   A referral's hints refer to the case summary in the pack, which replaces the front sheet.
   The involved agencies can be asked to check the facts in a full review's draft report.
   If a Rapid Review meeting says that immediate action is needed, the Business Manager gets a task to follow it up.
+  A return is flagged if the agency says that it has not secured its records.
   The partnership can appoint an Independent Scrutineer, who has their own audit and diary.
 
 documents:
@@ -475,6 +476,7 @@ reviews:
           records-secured:
             name: Have you secured your records?
             takes: yes or no
+            must be: yes
             personal: no
             for: return
             rule: DU-L-03

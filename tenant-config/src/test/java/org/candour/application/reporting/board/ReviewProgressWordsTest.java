@@ -24,9 +24,10 @@ class ReviewProgressWordsTest {
       PolicyFixtures.parse(PolicyFixtures.bundled("mk-together").text());
 
   @Test
-  void a_national_duty_is_known_by_its_step_whatever_its_task_is_called() {
-    LateTask renamed = overdue("serious-incident-notification", "Tell the Panel");
-    LateTask namesake = overdue("local", "Submit the serious incident notification");
+  void a_national_duty_is_known_by_the_rule_that_sets_its_date_whatever_its_task_is_called() {
+    LateTask renamed = overdue("serious-incident-notification", "Tell the Panel", true);
+    LateTask earlierLocalDate = overdue("serious-incident-notification", "Tell the Panel", false);
+    LateTask namesake = overdue("local", "Submit the serious incident notification", false);
     LateItem item =
         new LateItem(
             LateItem.Kind.REVIEW,
@@ -35,7 +36,7 @@ class ReviewProgressWordsTest {
             "T-1",
             "T-1",
             Standing.OVERDUE,
-            List.of(renamed, namesake),
+            List.of(renamed, earlierLocalDate, namesake),
             "",
             "",
             Optional.empty(),
@@ -57,9 +58,18 @@ class ReviewProgressWordsTest {
     assertThat(signedOff(Optional.empty(), false).unpublished()).isEmpty();
   }
 
-  private static LateTask overdue(String step, String name) {
+  private static LateTask overdue(String step, String name, boolean national) {
     return new LateTask(
-        step, name, "Council", MAY, Optional.empty(), false, Standing.OVERDUE, "Overdue", false);
+        step,
+        name,
+        "Council",
+        MAY,
+        Optional.empty(),
+        false,
+        Standing.OVERDUE,
+        "Overdue",
+        false,
+        national);
   }
 
   private static ReviewProgressWords signedOff(Optional<LocalDate> published, boolean showsDates) {
