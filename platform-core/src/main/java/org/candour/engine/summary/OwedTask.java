@@ -80,8 +80,14 @@ public record OwedTask(
    *
    * @param first its date before any extension or, if it has none, the day on which it arose
    * @param missed the first date that its agency missed before it was given more time
+   * @param national whether a national rule sets the date
    */
-  public record Timing(Kind kind, LocalDate first, Optional<LocalDate> missed, Instant behindFrom) {
+  public record Timing(
+      Kind kind,
+      LocalDate first,
+      Optional<LocalDate> missed,
+      Instant behindFrom,
+      boolean national) {
     /** Returns the timing of a task that is due, or else arose, on a day that has not moved. */
     public static Timing of(Kind kind, LocalDate day) {
       Instant behindFrom =
@@ -90,7 +96,11 @@ public record OwedTask(
             case UNDATED -> LondonTime.endOf(day.plusMonths(MONTHS_OF_WAITING));
             case CHALLENGE -> LondonTime.startOf(day);
           };
-      return new Timing(kind, day, Optional.empty(), behindFrom);
+      return new Timing(kind, day, Optional.empty(), behindFrom, false);
+    }
+
+    Timing asNational() {
+      return new Timing(kind, first, missed, behindFrom, true);
     }
 
     /** Empty if it has no due date. */

@@ -37,7 +37,19 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
         tasks.stream()
             .flatMap(task -> timing(task).map(timing -> owed(task, timing, pending)).stream())
             .filter(other -> dated.stream().noneMatch(due -> isSameWork(due, other)));
-    return Stream.concat(dated.stream(), others).distinct().toList();
+    return Stream.concat(dated.stream().filter(task -> !repeatsNationalDate(task, dated)), others)
+        .distinct()
+        .toList();
+  }
+
+  private static boolean repeatsNationalDate(OwedTask task, List<OwedTask> all) {
+    return !task.timing().national()
+        && all.stream()
+            .anyMatch(
+                other ->
+                    isSameWork(task, other)
+                        && other.ofReview() == task.ofReview()
+                        && other.timing().equals(task.timing().asNational()));
   }
 
   private static boolean isSameWork(OwedTask one, OwedTask other) {
@@ -218,7 +230,8 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
             .map(day -> firstGiven(due, day))
             .orElse(first),
         due.basis().missed(),
-        due.dueBefore().orElseThrow());
+        due.dueBefore().orElseThrow(),
+        due.rule().national());
   }
 
   /** A date that had passed before an agency was asked was never its date, so was not extended. */

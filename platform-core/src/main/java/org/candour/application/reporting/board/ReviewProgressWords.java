@@ -171,17 +171,14 @@ record ReviewProgressWords(
 
   /** Returns what is overdue under a national rule, apart from the review's own time limits. */
   List<LateTask> missedNationalDuties(LateItem item) {
-    Set<String> national =
-        Stream.concat(framework.ofCase().stream(), framework.pathway(review.type()).stream())
-            .flatMap(
-                type ->
-                    type.steps().stream().filter(step -> !FirstLimit.stepsOf(type).contains(step)))
-            .filter(step -> step.limits().stream().anyMatch(limit -> limit.rule().national()))
+    Set<String> ofFirstLimit =
+        framework.pathway(review.type()).stream()
+            .flatMap(type -> FirstLimit.stepsOf(type).stream())
             .map(Step::id)
             .collect(Collectors.toSet());
     return item.tasks().stream()
         .filter(task -> task.standing() == LateItem.Standing.OVERDUE && !task.ofReview())
-        .filter(task -> national.contains(task.step()))
+        .filter(task -> task.national() && !ofFirstLimit.contains(task.step()))
         .toList();
   }
 

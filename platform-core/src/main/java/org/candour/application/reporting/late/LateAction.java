@@ -66,6 +66,7 @@ record LateAction(ReviewSummary review, ActionSummary action, LateItem.Standing 
                 + (action.status() == ActionSummary.Status.CLOSURE_REQUESTED
                     ? ", owner asks to close it"
                     : ""),
+            false,
             false));
   }
 

@@ -19,6 +19,7 @@ import org.candour.engine.summary.OwedTask;
  * @param first its first due date or, if it has none, the day on which it arose
  * @param status its standing in words, with any new date
  * @param ofReview whether its date is the time limit of the review as a whole
+ * @param national whether a national rule sets that date
  */
 public record LateTask(
     String step,
@@ -29,7 +30,8 @@ public record LateTask(
     boolean target,
     Standing standing,
     String status,
-    boolean ofReview) {
+    boolean ofReview,
+    boolean national) {
 
   /** Whether its date has passed or, without one, it has waited too long. */
   public boolean isBehind() {
@@ -39,7 +41,8 @@ public record LateTask(
   }
 
   LateTask named(String other) {
-    return new LateTask(step, other, owner, first, dates, target, standing, status, ofReview);
+    return new LateTask(
+        step, other, owner, first, dates, target, standing, status, ofReview, national);
   }
 
   static LateTask of(OwedTask task, RequestContext request) {
@@ -55,7 +58,8 @@ public record LateTask(
         standing,
         status(standing, timing.dates(), "extended")
             + (timing.missed().isPresent() ? " after a missed deadline" : ""),
-        task.ofReview());
+        task.ofReview(),
+        timing.national());
   }
 
   /** Empty while the task is on course. */

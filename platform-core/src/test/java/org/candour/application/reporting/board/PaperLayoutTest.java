@@ -79,7 +79,8 @@ class PaperLayoutTest {
         false,
         Standing.OVERDUE,
         "Overdue",
-        ofReview);
+        ofReview,
+        false);
   }
 
   @Test
@@ -112,6 +113,7 @@ class PaperLayoutTest {
             false,
             Standing.OVERDUE,
             "Overdue",
+            false,
             false);
     LateItem review =
         item(
@@ -205,7 +207,16 @@ class PaperLayoutTest {
     LocalDate first = DAY.minusMonths(1);
     DueDates dates = new DueDates(first, first, DAY.plusMonths(1));
     return new LateTask(
-        "", "", "Police", Optional.of(first), Optional.of(dates), false, standing, "", false);
+        "",
+        "",
+        "Police",
+        Optional.of(first),
+        Optional.of(dates),
+        false,
+        standing,
+        "",
+        false,
+        false);
   }
 
   @Test

@@ -70,6 +70,6 @@ class LateCountsTest {
   private static LateTask task(Standing standing, boolean ofReview) {
     Optional<LocalDate> due = Optional.of(LocalDate.of(2026, 3, 2));
     return new LateTask(
-        "", "Reply", "Police", due, Optional.empty(), false, standing, "", ofReview);
+        "", "Reply", "Police", due, Optional.empty(), false, standing, "", ofReview, false);
   }
 }

@@ -84,6 +84,7 @@ class LateNamesTest {
             false,
             Standing.OVERDUE,
             "Overdue",
+            false,
             false);
     return new LateItem(
         kind,
