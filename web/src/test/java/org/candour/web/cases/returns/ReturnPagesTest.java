@@ -57,9 +57,12 @@ class ReturnPagesTest {
   private static Optional<StepStatus> step(CaseView view) {
     return view.assessment().reviews().get(0).steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-        .filter(
-            step -> step.step().questions().stream().anyMatch(question -> !question.isDocument()))
+        .filter(step -> step.step().questions().stream().anyMatch(ReturnPagesTest::isOnTheForm))
         .findFirst();
+  }
+
+  private static boolean isOnTheForm(PathwayQuestion question) {
+    return !question.isDocument() && question.field().kind() != FieldKind.CHRONOLOGY;
   }
 
   private static ReturnView of(CaseView view, Saved... saved) {
