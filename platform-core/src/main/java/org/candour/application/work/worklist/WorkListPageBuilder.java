@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateTask;
@@ -38,17 +37,22 @@ record WorkListPageBuilder(
     List<LazyRow> own) {
 
   /**
-   * A row with a lazily loaded display form.
+   * A row whose case is read only if it is shown.
    *
    * @param action the action that it lists, whose text has to be read from its case
+   * @param task the private task that it lists, which needs the subject of its case
    */
-  private record LazyRow(WorkRow row, Supplier<WorkRow> shown, Optional<ActionItem> action) {
+  private record LazyRow(WorkRow row, Optional<ActionItem> action, Optional<PrivateTask> task) {
     static LazyRow of(WorkRow row) {
-      return new LazyRow(row, () -> row, Optional.empty());
+      return new LazyRow(row, Optional.empty(), Optional.empty());
     }
 
     static LazyRow of(WorkRow row, ActionItem action) {
-      return new LazyRow(row, () -> row, Optional.of(action));
+      return new LazyRow(row, Optional.of(action), Optional.empty());
+    }
+
+    static LazyRow of(WorkRow row, PrivateTask task) {
+      return new LazyRow(row, Optional.empty(), Optional.of(task));
     }
   }
 
@@ -78,12 +82,7 @@ record WorkListPageBuilder(
                             LazyRow.of(
                                 row(item, "An action", CaseSubject.unknown(), request), item)),
                 NoteService.tasks(request).stream()
-                    .map(
-                        task ->
-                            new LazyRow(
-                                row(task, CaseSubject.unknown(), request),
-                                () -> displayRow(task, request),
-                                Optional.empty())))
+                    .map(task -> LazyRow.of(row(task, CaseSubject.unknown(), request), task)))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
   }
@@ -112,7 +111,31 @@ record WorkListPageBuilder(
         .forEach(
             (item, summary) ->
                 worded.put(item, row(item, summary.what(), summary.about(), request())));
-    return rows.stream().map(row -> row.action().map(worded::get).orElseGet(row.shown())).toList();
+    Map<PrivateTask, WorkRow> named =
+        withSubjects(rows.stream().flatMap(row -> row.task().stream()).toList());
+    return rows.stream()
+        .map(
+            row ->
+                row.action()
+                    .map(worded::get)
+                    .or(() -> row.task().map(named::get))
+                    .orElse(row.row()))
+        .toList();
+  }
+
+  private Map<PrivateTask, WorkRow> withSubjects(List<PrivateTask> tasks) {
+    Map<String, CaseSubject> subjects = new HashMap<>();
+    request()
+        .tx()
+        .cases()
+        .byIds(request().partnership(), tasks.stream().map(PrivateTask::caseId).distinct().toList())
+        .forEach(inCase -> subjects.put(inCase.id(), inCase.about()));
+    Map<PrivateTask, WorkRow> rows = new HashMap<>();
+    for (PrivateTask task : tasks) {
+      CaseSubject about = subjects.getOrDefault(task.caseId(), CaseSubject.unknown());
+      rows.put(task, row(task, about, request()));
+    }
+    return rows;
   }
 
   private static WorkRow row(
@@ -127,17 +150,6 @@ record WorkListPageBuilder(
             item.row().state().isOutstanding() && !request.now().isBefore(end),
             task(Task.Kind.ACTION, item.row().action(), about, request))
         .withStatus(waits ? Optional.of(item.row().state().displayText()) : Optional.empty());
-  }
-
-  private static WorkRow displayRow(PrivateTask task, RequestContext request) {
-    return row(
-        task,
-        request
-            .data()
-            .caseOf(task.reference())
-            .map(caseRow -> caseRow.about())
-            .orElseGet(CaseSubject::unknown),
-        request);
   }
 
   private static WorkRow row(PrivateTask task, CaseSubject about, RequestContext request) {
