@@ -12,6 +12,7 @@ import org.candour.engine.assessment.AgencyReturn;
  * @param contacts who can respond, with their telephone numbers; shown to the business unit only
  * @param detail the due date, how late it is, or the date received or closed
  * @param note the answer given, why it was closed, or when the agency was last reminded
+ * @param warning the answers that are not those that the policy needs; may be empty
  */
 public record ReturnRow(
     String agency,
@@ -24,6 +25,7 @@ public record ReturnRow(
     boolean foundLater,
     String detail,
     String note,
+    String warning,
     Actions actions) {
 
   /**
@@ -56,7 +58,7 @@ public record ReturnRow(
   }
 
   public String colour() {
-    if (moreTimeRequested || unconfirmed) {
+    if (moreTimeRequested || unconfirmed || !warning.isEmpty()) {
       return "yellow";
     }
     return switch (status) {

@@ -17,6 +17,9 @@ import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.Owner;
@@ -39,6 +42,7 @@ import org.candour.web.cases.LateWorkLine;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.questions.QuestionList;
 import org.candour.web.common.Link;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the table of each step's returns.
@@ -207,7 +211,26 @@ public record ReturnsPageBuilder(
     if (!sent.files().isEmpty()) {
       parts.add(Plural.count(sent.files().size(), "file"));
     }
-    return String.join(", ", parts);
+    String warning = departures(sent.of());
+    return String.join(", ", parts) + (warning.isEmpty() ? "" : ". " + warning);
+  }
+
+  /** Quotes each answer that the reader may see, and that is not the one that the policy needs. */
+  private String departures(AgencyReturn of) {
+    Map<String, Value> answers =
+        of.submission(journal()).map(sent -> sent.event().answers()).orElse(Map.of());
+    return of.duty().questions().stream()
+        .filter(question -> question.isDeparture(answers))
+        .map(PathwayQuestion::field)
+        .flatMap(field -> quote(field, answers.get(field.id())).stream())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Optional<String> quote(Field field, @Nullable Value answer) {
+    return Optional.ofNullable(answer)
+        .map(Value::open)
+        .filter(value -> value instanceof Value.YesNo || value instanceof Value.Choice)
+        .map(value -> "“" + field.label() + "” is answered “" + field.displayText(value) + "”.");
   }
 
   private static boolean hasBegun(StepStatus step) {
@@ -278,6 +301,7 @@ public record ReturnsPageBuilder(
             .map(entry -> (closure.isPresent() ? "Closed " : "") + brief(entry.happened().day()))
             .orElseGet(() -> due(of)),
         note,
+        departures(of),
         actions(of, closure));
   }
 
