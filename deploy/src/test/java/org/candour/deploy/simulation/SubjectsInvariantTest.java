@@ -160,7 +160,21 @@ class SubjectsInvariantTest {
   @Test
   void changes_nothing_that_is_said_of_unrelated_residents() throws Exception {
     SeveralSubjects residents = SeveralSubjects.residents();
-    assertSame(compare(residents), observe(residents, false), "subjects added later");
+    assertSame(
+        withoutPageNumbers(compare(residents)),
+        withoutPageNumbers(observe(residents, false)),
+        "subjects added later");
+  }
+
+  /** A referral that names every subject is longer, and so moves the papers behind it. */
+  private static Map<String, String> withoutPageNumbers(Map<String, String> seen) {
+    Map<String, String> unnumbered = new TreeMap<>(seen);
+    unnumbered.replaceAll(
+        (name, text) ->
+            name.endsWith(" cover")
+                ? text.replaceAll(", \\d+]", "]")
+                : text.replaceAll("\\(page \\d+\\)", "(page)"));
+    return unnumbered;
   }
 
   @Test
