@@ -4,6 +4,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
@@ -13,41 +16,94 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PassageRewriter;
 import org.candour.document.write.pdf.PlainPassages;
+import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.engine.matching.WordIndex;
 
 /**
  * Replaces names in generated text, wherever the name check would find them. A part of a name is
- * kept only within the requester's own full name.
+ * kept only within the requester's own full name. A chosen passage is replaced as a whole.
  */
 public final class NameRedactor {
   /** The most names to redact from one bundle. */
   public static final int MAX_NAMES = 500;
+
+  private static final int MAX_PASSAGE_LENGTH = 2000;
+
+  /** "Jan van den Berg" has this many words. */
+  private static final int LONG_NAME = 4;
+
+  /** And this many without a capital. */
+  private static final int PARTICLES_IN_NAME = 2;
+
+  private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{M}'’-]*");
 
   private static final String MARK = "[redacted]";
 
   private final IdentifierSearch search;
   private final List<PersonName> requester;
 
-  /** What the user chose. Even the requester's name does not shield it. */
+  /** The names that the user chose. Even the requester's name does not shield them. */
   private final List<String> chosen;
 
+  /** The words of each chosen text that is replaced wherever it occurs in full. */
+  private final List<List<String>> wholes;
+
   NameRedactor(List<String> chosen, List<String> recorded, PersonQuery requester) {
-    this.chosen = chosen;
+    this.chosen = chosen.stream().filter(NameRedactor::isName).toList();
+    this.wholes = chosen.stream().flatMap(NameRedactor::wholesOf).toList();
     this.requester = requester.names().stream().filter(name -> name.words().size() > 1).toList();
     CaseIdentifiers names = CaseIdentifiers.none();
     names.names().addAll(recorded);
-    chosen.stream().filter(NameRedactor::isName).forEach(names.names()::add);
+    names.names().addAll(this.chosen);
     this.search = new IdentifierSearch(names);
   }
 
   /** Why these names cannot be redacted, as a message to the user. */
   public static Optional<String> problemWith(List<String> names) {
-    return PersonQuery.problemWith(names, MAX_NAMES);
+    return PersonQuery.problemWith(names, MAX_NAMES, MAX_PASSAGE_LENGTH);
   }
 
-  /** Anything else, such as an address or a telephone number, is redacted only as a whole. */
+  /** Anything else, such as an address or a passage, is redacted only as a whole. */
   private static boolean isName(String typed) {
-    return typed.chars().noneMatch(Character::isDigit) && !PersonName.partsOf(typed).isEmpty();
+    return typed.chars().noneMatch(Character::isDigit)
+        && !PersonName.partsOf(typed).isEmpty()
+        && !isPassage(typed);
+  }
+
+  /**
+   * Whether it reads as prose: it has ordinary words outside any aside, and ends as a sentence or
+   * is unlike even a long name. In doubt it is a name, because that redacts more.
+   */
+  private static boolean isPassage(String typed) {
+    List<String> parts = PersonName.partsOf(typed);
+    List<String> words = WORD.matcher(typed).results().map(MatchResult::group).toList();
+    List<String> ordinary =
+        words.stream().filter(word -> Character.isLowerCase(word.codePointAt(0))).toList();
+    boolean sentence = typed.matches(".*[.!?]");
+    boolean tooLong = words.size() > LONG_NAME && ordinary.size() > PARTICLES_IN_NAME;
+    return (sentence || tooLong)
+        && ordinary.stream().map(SearchNormaliser::terms).filter(parts::containsAll).count() > 1;
+  }
+
+  /** A name of one word is left to the name check, which tells "Will" from "will". */
+  private static Stream<List<String>> wholesOf(String typed) {
+    List<String> words = List.of(new WordIndex(typed).normalised().split(" "));
+    if (isName(typed)) {
+      return words.size() > 1 ? Stream.of(words) : Stream.empty();
+    }
+    return Stream.of(words, PersonName.of(typed).words()).distinct();
+  }
+
+  /** Returns where the text has, in full, something that the user chose. */
+  BitSet wholesIn(String text) {
+    return wholesIn(new WordIndex(text));
+  }
+
+  private BitSet wholesIn(WordIndex text) {
+    BitSet found = new BitSet();
+    wholes.forEach(
+        whole -> text.findPhrase(whole).forEach(span -> found.set(span.start(), span.end())));
+    return found;
   }
 
   /** The paper with every text redacted, including the title that becomes its metadata. */
@@ -84,9 +140,10 @@ public final class NameRedactor {
     }
     for (String typed : chosen) {
       words.findPhrase(PersonName.of(typed).words()).stream()
-          .filter(span -> !isName(typed) || found.get(span.start()))
+          .filter(span -> found.get(span.start()))
           .forEach(span -> hidden.set(span.start(), span.end()));
     }
+    hidden.or(wholesIn(words));
     return replace(text, hidden);
   }
 

@@ -43,15 +43,17 @@ public final class PersonQuery {
 
   /** Why these names cannot be searched for, as a message to the user. */
   public static Optional<String> problemWith(List<String> names) {
-    return names.isEmpty() ? Optional.of("Enter at least one name") : problemWith(names, MAX_NAMES);
+    return names.isEmpty()
+        ? Optional.of("Enter at least one name")
+        : problemWith(names, MAX_NAMES, MAX_NAME_LENGTH);
   }
 
-  static Optional<String> problemWith(List<String> names, int maxNames) {
+  static Optional<String> problemWith(List<String> names, int maxNames, int maxLength) {
     if (names.size() > maxNames) {
       return Optional.of("Enter no more than " + maxNames + " names");
     }
-    if (names.stream().anyMatch(name -> name.length() > MAX_NAME_LENGTH)) {
-      return Optional.of("Each name must be " + MAX_NAME_LENGTH + " characters or fewer");
+    if (names.stream().anyMatch(name -> name.length() > maxLength)) {
+      return Optional.of("Each name must be " + maxLength + " characters or fewer");
     }
     return names.stream().allMatch(name -> PersonName.of(name).isUsable())
         ? Optional.empty()

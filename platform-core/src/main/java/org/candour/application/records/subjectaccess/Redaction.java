@@ -1,6 +1,7 @@
 package org.candour.application.records.subjectaccess;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
@@ -41,7 +42,10 @@ record Redaction(NameRedactor names, DetailSearch details) {
         new DetailSearch(sought, included));
   }
 
+  /** A chosen passage goes too, since it could not be found once a detail in it was replaced. */
   String withoutDetails(String text) {
-    return NameRedactor.replace(text, details.in(text));
+    BitSet hidden = details.in(text);
+    hidden.or(names.wholesIn(text));
+    return NameRedactor.replace(text, hidden);
   }
 }
