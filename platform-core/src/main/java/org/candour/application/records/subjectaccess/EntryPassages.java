@@ -20,7 +20,7 @@ final class EntryPassages {
   static RecordSection section(
       FormattedEntry entry, String titleSuffix, List<RecordLine> answers, List<Topic> topics) {
     List<RecordLine> content = new ArrayList<>();
-    entry.sentences().forEach(sentence -> content.add(RecordLine.generated(sentence)));
+    entry.sentences().forEach(sentence -> content.add(RecordLine.of(new Passage.Words(sentence))));
     content.addAll(answers);
     return new RecordSection(
         "Entry " + entry.entry().sequence() + ": " + entry.title() + titleSuffix,

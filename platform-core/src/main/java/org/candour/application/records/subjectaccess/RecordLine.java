@@ -16,21 +16,16 @@ import org.candour.engine.protections.RestrictedContent;
  *
  * @param unrestricted what remains of it if it quotes restricted material
  * @param identifying whether it is only a name, address, date or number, which a twin may share
- * @param typed whether it has words of someone's own, other than a name
+ * @param structured whether it is only a name, contact detail, date, number or chosen option
  */
 record RecordLine(
     Passage passage,
     List<Topic> topics,
     Optional<Passage> unrestricted,
     boolean identifying,
-    boolean typed) {
+    boolean structured) {
   static RecordLine of(Passage passage) {
-    return new RecordLine(passage, List.of(), Optional.empty(), false, true);
-  }
-
-  /** Creates a line that the service has worded. */
-  static RecordLine generated(String sentence) {
-    return new RecordLine(new Passage.Words(sentence), List.of(), Optional.empty(), false, false);
+    return new RecordLine(passage, List.of(), Optional.empty(), false, false);
   }
 
   static RecordLine of(Field field, Value value, List<Topic> topics) {
@@ -44,9 +39,18 @@ record RecordLine(
         topics,
         Optional.empty(),
         identifying && !topics.isEmpty(),
-        RecordedDetail.in(topics, field, value)
-            .anyMatch(
-                detail -> detail.value() instanceof Value.Text && !detail.meaning().namesAnyone()));
+        isStructured(field, value));
+  }
+
+  private static boolean isStructured(Field field, Value value) {
+    Meaning meaning = QuestionTopics.meaningOf(field);
+    if (value.open() instanceof Value.Text) {
+      return field.kind() == FieldKind.TEXT
+          && (meaning.namesAnyone()
+              || meaning.identifiesSubject()
+              || QuestionTopics.locates(field));
+    }
+    return !(value.open() instanceof Value.Rows) && meaning != Meaning.OTHER_AREA;
   }
 
   RecordLine restricted(Topic restriction, Optional<Passage> remainder) {
@@ -55,7 +59,7 @@ record RecordLine(
         Stream.concat(topics.stream(), Stream.of(restriction)).toList(),
         remainder,
         false,
-        typed);
+        structured);
   }
 
   /** Returns what is printed, with its label if it is restricted. */

@@ -100,7 +100,7 @@ record RecordSection(
                         line.topics(),
                         line.unrestricted().filter(matches).map(rest -> narrow(rest, query)),
                         line.identifying(),
-                        line.typed()))
+                        line.structured()))
             .toList();
     return matching.isEmpty()
         ? Optional.empty()

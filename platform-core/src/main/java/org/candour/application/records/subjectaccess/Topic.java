@@ -22,7 +22,7 @@ record Topic(Kind kind, String key, String logged, String description) {
     /** An unsafe address. It is left out even for a requester who lives there. */
     UNSAFE_ADDRESS,
     RESTRICTED,
-    /** Typed words, in a record with a hidden address. */
+    /** The words of one part of a record with a hidden address. */
     FREE_TEXT
   }
 
@@ -51,7 +51,7 @@ record Topic(Kind kind, String key, String logged, String description) {
         "the address and contact details of the " + person.role(),
         "Address and contact details of "
             + person.description()
-            + ". There is a safety warning, so these could put someone in danger");
+            + ". There is a warning or a hidden address, so these could put someone in danger");
   }
 
   private static String whereaboutsKey(String person) {
@@ -88,12 +88,16 @@ record Topic(Kind kind, String key, String logged, String description) {
         Kind.FREE_TEXT,
         "text-" + digest,
         "free text",
-        "Free text that could reveal a hidden address. " + shown);
+        "Text that could reveal a hidden address. " + shown);
   }
 
   /** Whether the business unit is told that including it could put someone in danger. */
   boolean warns() {
     return kind == Kind.WARNING || kind == Kind.UNSAFE_ADDRESS;
+  }
+
+  boolean isFreeText() {
+    return kind == Kind.FREE_TEXT;
   }
 
   boolean isUnsafeAddress() {

@@ -113,7 +113,7 @@ final class Withholding {
             .map(RecordLine::passage)
             .collect(Collectors.toSet());
     List<Passage> passages = new ArrayList<>();
-    for (RecordSection section : held.sections()) {
+    for (RecordSection section : held.sections().stream().flatMap(this::released).toList()) {
       List<Passage> content = section.lines().stream().flatMap(line -> kept(line, redact)).toList();
       boolean emptied =
           content.size() < section.lines().size()
@@ -130,6 +130,28 @@ final class Withholding {
       }
     }
     return passages;
+  }
+
+  /**
+   * Until the user includes a section's text, only the requester's own structured details remain,
+   * under the entry's number.
+   */
+  private Stream<RecordSection> released(RecordSection section) {
+    if (keeps(section.topics().stream().filter(Topic::isFreeText).toList())) {
+      return Stream.of(section);
+    }
+    List<RecordLine> own = section.lines().stream().filter(this::isOwnDetail).toList();
+    List<Topic> others = section.topics().stream().filter(topic -> !topic.isFreeText()).toList();
+    return own.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            new RecordSection(section.shortTitle(), false, "", section.context(), own, others));
+  }
+
+  private boolean isOwnDetail(RecordLine line) {
+    return line.structured()
+        && !line.topics().isEmpty()
+        && line.topics().stream().allMatch(this::isRequester);
   }
 
   private Stream<Passage> kept(RecordLine line, UnaryOperator<String> redact) {

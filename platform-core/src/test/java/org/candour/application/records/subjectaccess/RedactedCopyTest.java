@@ -32,15 +32,20 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.reviews.reports.ReportFixture;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.family.FamilyMember;
@@ -131,6 +136,17 @@ class RedactedCopyTest {
   private static void shareNote(SearchScenario at, String text) {
     var note = new NoteCommand.AddCaseNote(text);
     done(at.casework().sharedNotes().add(at.manager(), at.reference(), note, CommandOptions.now()));
+  }
+
+  private static String addOrganisation(TestStore db, String name, String town) {
+    LocalDate today = LondonTime.dayOf(TestStore.NOW);
+    var ann = Commands.appoint(new PersonId("ann"), "council", new HoldsPost("manager"), today);
+    db.appointFirst(db.cache(), () -> TestStore.NOW, "Ann Carter", ann);
+    var details = new OrganisationDetails("icb", name, town, Optional.empty(), Optional.empty());
+    var add = new OrganisationCommand.AddOrganisation(details, Optional.empty(), false);
+    Casework casework = db.casework(() -> TestStore.NOW);
+    return done(casework.organisations().execute(db.user("ann"), add, CommandOptions.now()))
+        .organisation();
   }
 
   private static Siblings family(SearchScenario at) {
@@ -242,6 +258,62 @@ class RedactedCopyTest {
         .doesNotContain("Transport");
 
     assertThat(dean.copy(nothing, "Quince")).contains("She is now at the [redacted] refuge.");
+  }
+
+  @Test
+  void has_only_the_requesters_details_unasked_once_an_address_is_hidden(TestStore db)
+      throws IOException {
+    String id = addOrganisation(db, "Zqsurgery", "Zqtown");
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    family.execute(Commands.addRelative("Leanne Voss", "mother"));
+    family.execute(
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name", text("Dean Hartwell"),
+                "relationship", new Value.Choice("father"),
+                "born", new Value.Partly(1988, Optional.of(3)),
+                "address", text("8 Medlar Street"),
+                "note", text("Zqnote"))));
+    family.execute(Commands.nameAgencies(id));
+    family.execute(Commands.agreeAction("Zqaction", id, LocalDate.of(2026, 6, 1)));
+    at.minute(at.reference(), "Zqminute");
+    at.attach(new AttachmentTarget.InCase(at.reference()), "Zqfile.txt", "Seen.");
+    Request dean = request(family, "Dean Hartwell");
+    Selection nothing = dean.selection(Optional.of(FATHER), Map.of());
+    String[] words = {
+      "Zqsurgery", "Zqtown", "Zqaction", "Zqminute", "Zqfile", "Zqnote", "Recorded by"
+    };
+    assertThat(dean.asChosen(nothing)).contains(words);
+
+    family.execute(
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name",
+                text("Ida Voss"),
+                "relationship",
+                new Value.Choice("mother"),
+                "address",
+                text("3 Quince Lane"),
+                "hide-address",
+                new Value.YesNo(true))));
+
+    assertThat(dean.asChosen(nothing))
+        .doesNotContain(words)
+        .contains("text=Dean Hartwell]", "text=Father", "March 1988", "8 Medlar Street");
+    assertThat(dean.freeText(nothing).toString()).contains(words);
+    assertThat(dean.copy(nothing)).contains(words);
+  }
+
+  @Test
+  void leaves_out_a_pasted_passage_whole_even_around_a_recorded_detail(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Request dean = request(family(at), "Dean Hartwell");
+    String passage = "Leanne left 3 Quince Lane, " + "and then moved again, ".repeat(10) + "by bus";
+    at.note("manager", at.reference(), "Noted. " + passage + ". He moved too.");
+
+    assertThat(NameRedactor.problemWith(List.of(passage))).isEmpty();
+    assertThat(dean.copy(dean.selection(), passage)).contains("Noted. [redacted]. He moved too.");
   }
 
   @Test
