@@ -783,7 +783,7 @@ components:
         born: { $ref: "#/components/schemas/GivenDay" }
         records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
         omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
-        disclose: { type: array, maxItems: 100, items: { $ref: "#/components/schemas/BundleInclusion" } }
+        disclose: { type: array, items: { $ref: "#/components/schemas/BundleInclusion" } }
     RedactedBundleSelection:
       type: object
       required: [names, records, redact]
@@ -793,8 +793,8 @@ components:
         born: { $ref: "#/components/schemas/GivenDay" }
         records: { type: array, minItems: 1, maxItems: 500, items: { $ref: "#/components/schemas/ChosenRecord" } }
         omitFiles: { type: array, maxItems: 100, description: The ids of files to leave out., items: { type: string, maxLength: 200 } }
-        redact: { type: array, maxItems: 100, description: Further names or passages to remove. It may be empty., items: { type: string, maxLength: 2000 } }
-        disclose: { type: array, maxItems: 100, items: { $ref: "#/components/schemas/BundleInclusion" } }
+        redact: { type: array, maxItems: 100, description: Further names to remove. It may be empty. A passage in double quotation marks is removed only as a whole., items: { type: string, maxLength: 2000 } }
+        disclose: { type: array, items: { $ref: "#/components/schemas/BundleInclusion" } }
     BundlePreview:
       x-record: org.candour.api.records.subjectaccess.SubjectAccessResource$PreviewResponse
       properties:

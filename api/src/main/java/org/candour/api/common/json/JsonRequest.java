@@ -198,14 +198,19 @@ public final class JsonRequest {
 
   /** Reads a bounded list of distinct short strings. Returns an empty set if it is omitted. */
   public Set<String> texts(String name) {
+    return texts(name, MAX_ID_LENGTH);
+  }
+
+  /** Like {@link #texts(String)}, for strings that may be longer than an id. */
+  public Set<String> texts(String name, int maxLength) {
     Set<String> texts = new LinkedHashSet<>();
     for (JsonNode node : list(name)) {
       if (texts.size() == MAX_LIST_SIZE) {
         addError(name, "has too many items.", "Send at most " + MAX_LIST_SIZE + ".");
       } else if (!node.isTextual() || node.textValue().isBlank()) {
         addError(name, "must contain only strings.", "Send a list such as [\"one\", \"two\"].");
-      } else if (node.textValue().length() > MAX_ID_LENGTH) {
-        addError(name, "contains a string that is too long.", atMost(MAX_ID_LENGTH));
+      } else if (node.textValue().length() > maxLength) {
+        addError(name, "contains a string that is too long.", atMost(maxLength));
       } else if (!texts.add(node.textValue())) {
         addError(name, "contains “" + node.textValue() + "” twice.", "Remove the duplicate.");
       }
@@ -213,7 +218,7 @@ public final class JsonRequest {
     return texts;
   }
 
-  /** Like {@link #texts}, but tells an omitted list from an empty one. */
+  /** Like {@link #texts(String)}, but tells an omitted list from an empty one. */
   public Optional<Set<String>> optionalTexts(String name) {
     return read(name).map(present -> texts(name));
   }

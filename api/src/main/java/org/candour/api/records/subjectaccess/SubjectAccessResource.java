@@ -95,8 +95,7 @@ public class SubjectAccessResource extends AbstractResource {
   @RateLimited(RateLimit.EXPORT)
   public Response redactedBundle(JsonRequest json) {
     TenantUser user = businessUnit();
-    List<String> redact = List.copyOf(json.texts("redact"));
-
+    List<String> redact = List.copyOf(json.texts("redact", NameRedactor.MAX_PASSAGE_LENGTH));
     NameRedactor.problemWith(redact)
         .ifPresent(problem -> json.addError("redact", "is not valid.", problem + "."));
     return download(subjectAccessService.redactedCopy(user, checkedSelection(user, json), redact));

@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.identifiers.CaseIdentifiers;
@@ -16,7 +15,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PassageRewriter;
 import org.candour.document.write.pdf.PlainPassages;
-import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.engine.matching.WordIndex;
 
 /**
@@ -27,15 +25,10 @@ public final class NameRedactor {
   /** The most names to redact from one bundle. */
   public static final int MAX_NAMES = 500;
 
-  private static final int MAX_PASSAGE_LENGTH = 2000;
+  public static final int MAX_PASSAGE_LENGTH = 2000;
 
-  /** "Jan van den Berg" has this many words. */
-  private static final int LONG_NAME = 4;
-
-  /** And this many without a capital. */
-  private static final int PARTICLES_IN_NAME = 2;
-
-  private static final Pattern WORD = Pattern.compile("\\p{L}[\\p{L}\\p{M}'’-]*");
+  /** The user marks a passage by putting it in quotation marks. */
+  private static final Pattern QUOTED = Pattern.compile("[\"“].*[\"”]");
 
   private static final String MARK = "[redacted]";
 
@@ -67,22 +60,7 @@ public final class NameRedactor {
   private static boolean isName(String typed) {
     return typed.chars().noneMatch(Character::isDigit)
         && !PersonName.partsOf(typed).isEmpty()
-        && !isPassage(typed);
-  }
-
-  /**
-   * Whether it reads as prose: it has ordinary words outside any aside, and ends as a sentence or
-   * is unlike even a long name. In doubt it is a name, because that redacts more.
-   */
-  private static boolean isPassage(String typed) {
-    List<String> parts = PersonName.partsOf(typed);
-    List<String> words = WORD.matcher(typed).results().map(MatchResult::group).toList();
-    List<String> ordinary =
-        words.stream().filter(word -> Character.isLowerCase(word.codePointAt(0))).toList();
-    boolean sentence = typed.matches(".*[.!?]");
-    boolean tooLong = words.size() > LONG_NAME && ordinary.size() > PARTICLES_IN_NAME;
-    return (sentence || tooLong)
-        && ordinary.stream().map(SearchNormaliser::terms).filter(parts::containsAll).count() > 1;
+        && !QUOTED.matcher(typed.strip()).matches();
   }
 
   /** A name of one word is left to the name check, which tells "Will" from "will". */

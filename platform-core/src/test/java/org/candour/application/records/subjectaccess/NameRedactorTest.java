@@ -40,9 +40,9 @@ class NameRedactorTest {
           Sam O'Brien    | Zoe O'Brien met Mr O'Brien.    | Zoe O'Brien met Mr [redacted].
           O'Brien        | Zoe O'Brien                    | Zoe [redacted]
           12 Mill Road   | 12 Mill Road, a busy road      | [redacted], a busy road
-          Mum is at the Purple Door, off Elm. | Mum is at the Purple Door, off Elm. It is at risk. | [redacted]. It is at risk.
-          Mrs Reed had a termination | Mrs Reed had a termination. Reed had a fall. | [redacted]. Reed had a fall.
-          She is pregnant. | She is pregnant. She is well. | [redacted]. She is well.
+          “Mum is at the Purple Door, off Elm.” | Mum is at the Purple Door, off Elm. It is at risk. | [redacted]. It is at risk.
+          “Mrs Reed had a termination” | Mrs Reed had a termination. Reed had a fall. | [redacted]. Reed had a fall.
+          Mrs Reed had a termination | Mrs Reed had a termination. Then Reed fell. | [redacted]. Then [redacted] fell.
           Jan van den Berg | Mr Berg rang.                | Mr [redacted] rang.
           Will           | Will will ring.                | [redacted] will ring.
           王芳            | 母亲王芳来了                     | 母亲[redacted]来了

@@ -313,7 +313,8 @@ class RedactedCopyTest {
     at.note("manager", at.reference(), "Noted. " + passage + ". He moved too.");
 
     assertThat(NameRedactor.problemWith(List.of(passage))).isEmpty();
-    assertThat(dean.copy(dean.selection(), passage)).contains("Noted. [redacted]. He moved too.");
+    assertThat(dean.copy(dean.selection(), "“" + passage + "”"))
+        .contains("Noted. [redacted]. He moved too.");
   }
 
   @Test
