@@ -55,7 +55,7 @@ class BoardPaperTest {
               "has an overdue task.",
               "to check the impact of a completed action.",
               "has waited 10 months",
-              "for the Review Group to sign off the action plan.",
+              "for the MK Together Team to book the meeting to sign off the action plan.",
               "It has also waited 10 months for the Review Group to complete the learning bulletin.",
               "MK-2026-0007",
               "to sign off the action plan. Its report was signed off on 12 May 2026, but is not published.",
@@ -71,7 +71,16 @@ class BoardPaperTest {
               "2 April 2026 to 1 April 2027",
               "Appendix")
           .containsOnlyOnce("Its report was signed off")
-          .contains("for the family contact to keep a promise to the family. It has also waited")
+          .contains(
+              "to keep a promise to the family. It is 4 months past its target date of 21 November 2026.")
+          .containsOnlyOnce("past its target date of")
+          .as("a group answers for its decision only once it has a meeting")
+          .containsSubsequence(
+              "MK-2026-0002",
+              "for the Local Case Review Panel to record the panel's recommendation.",
+              "MK-2026-0001",
+              "for the MK Together Team to book the meeting for the panel's recommendation.")
+          .containsOnlyOnce("for the Local Case Review Panel to record")
           .containsOnlyOnce("RISK-2026-0001")
           .doesNotContainPattern("(A national duty is overdue: [^.]+\\.) \\1")
           .containsOnlyOnce("for the reviewer to reply to a written request.")
@@ -80,6 +89,8 @@ class BoardPaperTest {
       assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
           .asString()
           .contains("No recorded decision after 10 months.")
+          .containsOnlyOnce(
+              "“Record the panel's recommendation” is waiting for the MK Together Team to book the meeting")
           .doesNotContain("Also:", "No due date", "RISK-2026-0001");
       assertThat(fixture.casework.late().list(unit).orElseThrow().ofKind(LateItem.Kind.REVIEW))
           .as("for a reader who cannot open the case, a type that is never false")
@@ -95,18 +106,29 @@ class BoardPaperTest {
 
   @Test
   void and_overview_name_whoever_holds_up_a_task_that_cannot_start_yet() throws Exception {
-    TenantUser unit = user("dudley", "denise-harper");
-    String wait = "It has waited 9 months for the Independent Chair to consider whether to endorse";
+    TenantUser chair = user("dudley", "robert-okafor");
+    TenantUser outsider = user("dudley", "denise-harper");
+    String wait = "for the signer to sign off the rapid review report.";
 
     try (ReportingFixture fixture = new ReportingFixture("dudley")) {
       fixture.advance(
           Duration.between(fixture.casework.now(), Instant.parse("2027-04-01T09:00:00Z")));
 
-      assertThat(done(fixture.casework.boardOverview().paperWith(unit, "")).toString())
-          .containsOnlyOnce(wait);
-      assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
+      assertThat(done(fixture.casework.boardOverview().paperWith(chair, "")).toString())
+          .containsOnlyOnce(wait)
+          .contains("to the national Panel. It has waited 9 months " + wait)
+          .as("the endorsement is asked for, and is not blamed for the unsent report")
+          .containsOnlyOnce("onsider whether to endorse the outcome");
+      assertThat(done(fixture.casework.boardOverview().paperWith(outsider, "")).toString())
+          .contains("DU-2026-0004")
+          .doesNotContain(wait, "for the Independent Chair to consider");
+      assertThat(fixture.casework.boardOverview().today(chair).orElseThrow().paper().late())
           .asString()
-          .containsSubsequence("DU-2026-0004", wait, "Send the report to the national Panel")
+          .containsSubsequence("DU-2026-0004", wait, "DU-2026-0001")
+          .contains(
+              "“Record the decision” is waiting for “Request agency returns”. 2 more tasks are late or waiting.")
+          .contains(
+              "“Sign off the report” is waiting for the Independent Reviewer to present the draft")
           .as("a task that can start is named only in its own row")
           .doesNotContain("to request agency returns", "It is waiting for a return");
     }

@@ -126,7 +126,7 @@ class DisagreementAnswerTest {
 
     demo.advance(Duration.ofDays(100));
     assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
-        .containsSubsequence("has waited 3 months", "for the Rapid Review Group to decide again.")
+        .containsSubsequence("has waited 3 months", "to book the meeting to decide again.")
         .doesNotContain("It has also been challenged");
   }
 

@@ -8,8 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.late.LateCounts;
@@ -26,18 +28,18 @@ import org.candour.engine.summary.ActionSummary;
  * Drafts the board paper's verdict and its lists of late work.
  *
  * @param sources finds the record that an item quotes
- * @param mainPoint says what matters more than any one of an item's tasks, if anything does
+ * @param mainPoint says what an item's rows, given by their tasks, would not show; may give nothing
  */
 public record LateBlocks(
     LateList late,
     Function<LateItem, List<CountedRow>> sources,
-    Function<LateItem, String> mainPoint) {
+    BiFunction<LateItem, List<LateTask>, String> mainPoint) {
   private static final int OLDEST_NAMED = 2;
   private static final DateTimeFormatter SHORT_DATE =
       DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
 
   public LateBlocks(LateList late, Function<LateItem, List<CountedRow>> sources) {
-    this(late, sources, item -> "");
+    this(late, sources, (item, rows) -> "");
   }
 
   static String shortDate(LocalDate day) {
@@ -75,17 +77,24 @@ public record LateBlocks(
         .toList();
   }
 
-  /** The oldest tasks, the review's own limit and any challenge have a line. */
+  /** The oldest tasks, the review's own limit and any challenge have a line. Others are counted. */
   private Stream<PaperBlock.Line> tasks(LateItem item) {
-    List<PaperBlock.Line> lines = new ArrayList<>();
+    List<List<LateTask>> shown = new ArrayList<>();
+    int more = 0;
     for (List<LateTask> same : merged(item.tasks())) {
-      if (lines.size() < OLDEST_NAMED
+      if (shown.size() < OLDEST_NAMED
           || same.stream()
               .anyMatch(task -> task.ofReview() || task.standing() == Standing.CHALLENGED)) {
-        lines.add(line(item, lines.isEmpty() ? heading(item) : List.of("", "", ""), same));
+        shown.add(same);
+      } else if (same.get(0).isBehind()) {
+        more++;
       }
     }
-    return lines.stream();
+
+    List<String> heading = heading(item, shown.stream().map(same -> same.get(0)).toList(), more);
+    return IntStream.range(0, shown.size())
+        .mapToObj(
+            index -> line(item, index == 0 ? heading : List.of("", "", ""), shown.get(index)));
   }
 
   /**
@@ -122,7 +131,7 @@ public record LateBlocks(
   }
 
   /** Recurring tasks share one heading. */
-  private List<String> heading(LateItem item) {
+  private List<String> heading(LateItem item, List<LateTask> rows, int more) {
     if (item.kind() == LateItem.Kind.RECURRING_TASK) {
       return List.of(
           late.ofKind(item.kind()).indexOf(item) == 0 ? item.kind().heading() : "", "", "");
@@ -131,7 +140,17 @@ public record LateBlocks(
         item.reason().isEmpty()
             ? item.delay()
             : (Sentence.withFullStop(item.delay()) + " " + item.reason()).strip();
-    return List.of(item.title(), item.label(), (mainPoint.apply(item) + " " + reason).strip());
+    String rest =
+        more == 0 ? "" : Plural.count(more, "more task is", "more tasks are") + " late or waiting.";
+    String note =
+        Stream.of(
+                mainPoint.apply(item, rows),
+                more == 0 ? reason : Sentence.withFullStop(reason),
+                rest)
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(" "));
+
+    return List.of(item.title(), item.label(), note);
   }
 
   private String date(LateTask task) {

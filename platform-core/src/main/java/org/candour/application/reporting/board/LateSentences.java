@@ -11,6 +11,7 @@ import org.candour.application.reporting.late.LateItem.Standing;
 import org.candour.application.reporting.late.LateTask;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.tasks.Task;
 
 /**
  * Words one late review, or other piece of work, in a sentence or two. What matters most comes
@@ -41,7 +42,7 @@ record LateSentences(
           "was decided, but its report is not recorded as sent",
           "to " + recipients + ".",
           delay(),
-          progress.orElseThrow().holdingUp(unsent.get(), item));
+          holdingUp(unsent.get(), progress.orElseThrow()));
     }
 
     LateTask lead = item.lead();
@@ -55,6 +56,16 @@ record LateSentences(
       return line("is " + Sentence.uncapitalise(item.delay()) + ".", next());
     }
     return lead.standing() == Standing.WAITING ? waiting(lead) : line(position(lead), next());
+  }
+
+  /** The line has already said that the duty itself is not done. */
+  private String holdingUp(Step.Obligation duty, ReviewProgressWords words) {
+    Optional<Task> wait = firstWait(words);
+    if (wait.isEmpty()) {
+      return item.tasks().get(0).step().equals(duty.id()) ? "" : next();
+    }
+
+    return words.isDuty(wait.get(), duty, item) ? "" : next();
   }
 
   private String position(LateTask lead) {
@@ -102,7 +113,11 @@ record LateSentences(
   /** If the date in the margin is one task's, no other owner may be named for it. */
   private boolean namesNext(ReviewProgressWords words) {
     return item.tasks().get(0).standing() != Standing.CHALLENGED
-        && (!item.isDatedByTask() || words.isNextLate(item));
+        && (item.isDatedByTask() ? words.isNextLate(item) : words.next(item).isPresent());
+  }
+
+  private Optional<Task> firstWait(ReviewProgressWords words) {
+    return namesNext(words) ? words.next(item) : words.heldUpBy(item.tasks().get(0), item);
   }
 
   /** Its owner is not left to answer for it alone, if it cannot start yet. */
@@ -114,7 +129,7 @@ record LateSentences(
             : "To do: " + worst.name() + " (" + worst.owner() + ").";
 
     return progress
-        .flatMap(words -> words.heldUpBy(item).map(words::sentence))
+        .flatMap(words -> words.heldUpBy(worst, item).map(words::sentence))
         .map(wait -> owed + " " + wait)
         .orElse(owed);
   }
@@ -131,13 +146,30 @@ record LateSentences(
 
   private Stream<String> otherWaits() {
     return progress.stream()
-        .flatMap(words -> words.otherWaits(item, task -> isNamed(task, words)).stream());
+        .flatMap(
+            words ->
+                words.otherWaits(item, firstWait(words), task -> isNamed(task, words)).stream());
   }
 
   private boolean isNamed(LateTask task, ReviewProgressWords words) {
-    return (namesNext(words) ? words.isNext(task, item) : task.equals(item.tasks().get(0)))
+    return (!namesNext(words) && task.equals(item.tasks().get(0)))
         || words.missedNationalDuties(item).contains(task)
         || isAsked.test(task);
+  }
+
+  /** The review's own target is stated, even if the line opens with something else. */
+  private Stream<String> passedTarget() {
+    boolean opensWithLead =
+        item.delay().isEmpty() && progress.flatMap(ReviewProgressWords::timeUndecided).isEmpty();
+
+    return item.tasks().stream()
+        .filter(task -> task.ofReview() && task.standing() == Standing.PAST_TARGET)
+        .filter(task -> !(opensWithLead && task.equals(item.lead())))
+        .limit(1)
+        .map(
+            task ->
+                "It is %s past its target date of %s."
+                    .formatted(timeSince(task), Sentence.day(task.first().orElseThrow())));
   }
 
   private String challenge() {
@@ -162,6 +194,7 @@ record LateSentences(
         position,
         Stream.of(
                 Stream.of(details),
+                passedTarget(),
                 progress.map(ReviewProgressWords::unpublished).stream(),
                 missedNationalDuties(),
                 Stream.of(challenge(), reason),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
@@ -221,8 +222,8 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
     LateList listed = without(decisions, late);
 
     LateProgress progress = LateProgress.read(request, summaries, listed);
-    Function<LateItem, String> mainPoint =
-        item -> progress.of(item).map(words -> words.mainPoint(item)).orElse("");
+    BiFunction<LateItem, List<LateTask>, String> mainPoint =
+        (item, rows) -> progress.of(item).map(words -> words.mainPoint(item, rows)).orElse("");
     List<PaperBlock> blocks =
         new ArrayList<>(new LateBlocks(late, this::sources, mainPoint).listing(listed));
     group.ifPresent(body -> blocks.set(0, withScope(blocks.get(0), body)));

@@ -1,9 +1,11 @@
 package org.candour.application.reporting.board;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -61,28 +63,79 @@ record ReviewProgressWords(
         .orElse("");
   }
 
-  /** Says what a table of its late tasks would not show. May be empty. */
-  String mainPoint(LateItem item) {
-    return Stream.of(
-            timeUndecided().map(time -> "No recorded decision after " + time + ".").orElse(""),
-            unpublished(),
-            heldUpBy(item).map(this::sentence).orElse(""))
+  /** Says what a table with these rows would not show. May be empty. */
+  String mainPoint(LateItem item, List<LateTask> rows) {
+    Map<Task, List<LateTask>> heldUp = new LinkedHashMap<>();
+    for (LateTask row : rows) {
+      heldUpBy(row, item)
+          .ifPresent(task -> heldUp.computeIfAbsent(task, any -> new ArrayList<>()).add(row));
+    }
+
+    return Stream.concat(
+            Stream.of(
+                timeUndecided().map(time -> "No recorded decision after " + time + ".").orElse(""),
+                unpublished()),
+            heldUp.entrySet().stream().map(held -> holdUp(held.getValue(), held.getKey(), rows)))
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(" "));
   }
 
-  /** Returns the task that comes next, if the worst of the late ones cannot start yet. */
-  Optional<Task> heldUpBy(LateItem item) {
-    LateTask worst = item.tasks().get(0);
-    boolean canStart =
-        worst.standing() == LateItem.Standing.CHALLENGED
-            || tasks.stream()
-                .anyMatch(
-                    task ->
-                        task.step().equals(worst.step())
-                            || listed(task, item).filter(worst::equals).isPresent());
+  /** A task that has its own row is only referred to. */
+  private String holdUp(List<LateTask> held, Task task, List<LateTask> rows) {
+    List<String> names = held.stream().map(row -> "“" + row.name() + "”").distinct().toList();
+    String cause =
+        forOwner(task)
+            .filter(any -> rows.stream().noneMatch(row -> isWorkOf(task, row)))
+            .orElseGet(() -> "for “" + name(task) + "”.");
 
-    return canStart ? Optional.empty() : next(item);
+    return Sentence.and(names) + Plural.choose(names.size(), " is", " are") + " waiting " + cause;
+  }
+
+  /** Returns what has to be done first, if the owner of a late task cannot act yet. */
+  Optional<Task> heldUpBy(LateTask late, LateItem item) {
+    if (late.standing() == LateItem.Standing.CHALLENGED || canStart(late)) {
+      return Optional.empty();
+    }
+
+    Predicate<Task> isNearest =
+        task ->
+            task.step().equals(late.step())
+                || order(task).filter(order -> order.prepares(task, late.step())).isPresent();
+    return towards(late)
+        .min(
+            Comparator.comparing((Task task) -> !isNearest.test(task))
+                .thenComparing(mostPressing(item)));
+  }
+
+  private boolean canStart(LateTask late) {
+    return tasks.stream().anyMatch(task -> isWorkOf(task, late));
+  }
+
+  /** Whether a task is the late work itself, rather than something that prepares for it. */
+  private boolean isWorkOf(Task task, LateTask late) {
+    return task.name().equals(late.name())
+        || (task.step().equals(late.step())
+            && task.kind() != Task.Kind.PREPARE_REPORT
+            && owner(task).nameIn(framework).equals(late.owner()));
+  }
+
+  /** Returns the late work if it can be done now, or else the tasks that it depends on. */
+  private Stream<Task> towards(LateTask late) {
+    if (canStart(late)) {
+      return tasks.stream().filter(task -> isWorkOf(task, late));
+    }
+
+    return tasks.stream()
+        .filter(
+            task ->
+                task.step().equals(late.step())
+                    || order(task)
+                        .filter(order -> order.comesBefore(task, late.step()))
+                        .isPresent());
+  }
+
+  private Optional<StepDependencies> order(Task task) {
+    return pathway(task).map(StepDependencies::new);
   }
 
   /** Returns the duty to send the outcome, if that is what its overdue time limit still needs. */
@@ -100,8 +153,14 @@ record ReviewProgressWords(
         .findFirst();
   }
 
+  /** Returns the most pressing task among those that hold up what the review is listed for. */
   Optional<Task> next(LateItem item) {
-    return tasks.stream().min(mostPressing(item));
+    return Stream.concat(towards(item.lead()), tasks.stream().filter(this::isReturnForDecision))
+        .min(mostPressing(item));
+  }
+
+  private boolean isReturnForDecision(Task task) {
+    return task.kind() == Task.Kind.RETURN && timeUndecided().isPresent();
   }
 
   /**
@@ -110,9 +169,8 @@ record ReviewProgressWords(
    */
   private Comparator<Task> mostPressing(LateItem item) {
     LateTask lead = item.lead();
-    boolean undecided = timeUndecided().isPresent();
 
-    return Comparator.comparing((Task task) -> !(undecided && task.kind() == Task.Kind.RETURN))
+    return Comparator.comparing((Task task) -> !isReturnForDecision(task))
         .thenComparing(
             task ->
                 listed(task, item)
@@ -129,17 +187,19 @@ record ReviewProgressWords(
    * Names each owner's most pressing late task that can be done now, and counts the rest. Work that
    * is owed several times is one wait.
    *
+   * @param first the wait that the paper has already named
    * @param isNamed whether the paper names a late task elsewhere
    */
-  List<String> otherWaits(LateItem item, Predicate<LateTask> isNamed) {
+  List<String> otherWaits(LateItem item, Optional<Task> first, Predicate<LateTask> isNamed) {
     List<Task> waits =
         firstOfEach(
             tasks.stream()
+                .filter(task -> first.map(this::work).filter(work(task)::equals).isEmpty())
                 .filter(
                     task ->
                         listed(task, item)
-                            .filter(late -> late.isBehind() && !isNamed.test(late))
-                            .isPresent())
+                            .map(late -> late.isBehind() && !isNamed.test(late))
+                            .orElseGet(() -> isLateFor(task, item)))
                 .sorted(mostPressing(item)),
             this::work);
     List<Task> named = firstOfEach(waits.stream(), this::owner);
@@ -151,6 +211,12 @@ record ReviewProgressWords(
             named.stream().map(task -> sentence(task, "also ")),
             Stream.of(rest).filter(any -> more > 0))
         .toList();
+  }
+
+  /** Whether a task is past its own date, and holds up some of the late work. */
+  private boolean isLateFor(Task task, LateItem item) {
+    return task.lastDay().filter(day::isAfter).isPresent()
+        && item.tasks().stream().flatMap(this::towards).anyMatch(task::equals);
   }
 
   private static List<Task> firstOfEach(Stream<Task> ordered, Function<Task, Object> key) {
@@ -189,21 +255,38 @@ record ReviewProgressWords(
 
   /** Whether the task that is named as the next one is this late one. */
   boolean isNext(LateTask late, LateItem item) {
-    return next(item).flatMap(task -> listed(task, item)).filter(late::equals).isPresent();
+    return next(item).filter(task -> isWorkOf(task, late)).isPresent();
   }
 
-  /** Returns a sentence about the task that a duty is waiting for, if that is another task. */
-  String holdingUp(Step.Obligation duty, LateItem item) {
-    return next(item).filter(task -> !task.step().equals(duty.id())).map(this::sentence).orElse("");
+  /** Whether a task is a duty itself, rather than something that the duty is waiting for. */
+  boolean isDuty(Task task, Step.Obligation duty, LateItem item) {
+    return item.tasks().stream()
+        .anyMatch(late -> late.step().equals(duty.id()) && isWorkOf(task, late));
   }
 
+  /** Keeps what the list of late work tells everyone, which is not whether a meeting is booked. */
   ReviewProgressWords onlyListedIn(LateItem item) {
     return new ReviewProgressWords(
         framework,
         review,
         showsDates,
-        tasks.stream().filter(task -> listed(task, item).isPresent()).toList(),
+        tasks.stream()
+            .flatMap(task -> listed(task, item).map(late -> asListed(task, late)).stream())
+            .toList(),
         day);
+  }
+
+  private static Task asListed(Task task, LateTask late) {
+    return task.kind() == Task.Kind.BOOK
+        ? new Task(
+            task.review(),
+            task.step(),
+            Task.Kind.DECIDE_AT_MEETING,
+            task.owner(),
+            late.name(),
+            task.timing(),
+            task.rank())
+        : task;
   }
 
   /** A review does not wait for an agency that the request never reached. */
@@ -291,6 +374,11 @@ record ReviewProgressWords(
   }
 
   private String name(Task task) {
+    if (task.kind() == Task.Kind.BOOK
+        && step(task).filter(step -> isToDecideAgain(framework, review, step)).isPresent()) {
+      return "Book the meeting to decide again";
+    }
+
     String name = othersStep(task).map(Step::taskName).orElse(task.name());
     return step(task)
         .filter(step -> step.taskName().equals(name))
@@ -300,12 +388,14 @@ record ReviewProgressWords(
 
   /** Returns what an outstanding step asks for, which differs if its decision was sent back. */
   static String nameOf(Framework framework, ReviewSummary review, Step step) {
+    return isToDecideAgain(framework, review, step) ? "Decide again" : step.taskName();
+  }
+
+  private static boolean isToDecideAgain(Framework framework, ReviewSummary review, Step step) {
     return framework
-            .pathway(review.type())
-            .filter(type -> review.isToDecideAgain(type, step))
-            .isPresent()
-        ? "Decide again"
-        : step.taskName();
+        .pathway(review.type())
+        .filter(type -> review.isToDecideAgain(type, step))
+        .isPresent();
   }
 
   private OwedTask.Party owner(Task task) {
@@ -314,7 +404,7 @@ record ReviewProgressWords(
         .orElseGet(() -> OwedTask.Party.of(task.owner()));
   }
 
-  /** The business unit books a group's step, and records anyone's, but their owner owes it. */
+  /** The business unit records anyone's step, but its owner owes it. Booking is the unit's own. */
   private Optional<Step> othersStep(Task task) {
     return step(task)
         .filter(
@@ -325,15 +415,18 @@ record ReviewProgressWords(
   }
 
   private static boolean isForMeeting(Task task) {
-    return task.kind() == Task.Kind.BOOK
-        || task.kind() == Task.Kind.DECIDE_AT_MEETING
-        || task.kind() == Task.Kind.APPROVE;
+    return task.kind() == Task.Kind.DECIDE_AT_MEETING || task.kind() == Task.Kind.APPROVE;
   }
 
   private Optional<Step> step(Task task) {
+    return pathway(task)
+        .filter(any -> task.kind().isStep())
+        .flatMap(type -> type.step(task.step()));
+  }
+
+  private Optional<ReviewType> pathway(Task task) {
     boolean ofCase = task.review().equals(ReviewType.OF_CASE);
     return (ofCase ? framework.ofCase() : framework.pathway(review.type()))
-        .filter(type -> task.kind().isStep() && (ofCase || task.review().equals(review.review())))
-        .flatMap(type -> type.step(task.step()));
+        .filter(type -> ofCase || task.review().equals(review.review()));
   }
 }

@@ -13,6 +13,8 @@ import org.candour.config.PolicyFixtures;
 import org.candour.domain.framework.Framework;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskOwner;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class ReviewProgressWordsTest {
   private static final LocalDate DAY = LocalDate.of(2026, 9, 1);
   private static final Optional<LocalDate> MAY = Optional.of(LocalDate.of(2026, 5, 12));
+  private static final String RECOMMEND = "Record the panel's recommendation";
   private static final Framework POLICY =
       PolicyFixtures.parse(PolicyFixtures.bundled("mk-together").text());
 
@@ -28,19 +31,7 @@ class ReviewProgressWordsTest {
     LateTask renamed = overdue("serious-incident-notification", "Tell the Panel", true);
     LateTask earlierLocalDate = overdue("serious-incident-notification", "Tell the Panel", false);
     LateTask namesake = overdue("local", "Submit the serious incident notification", false);
-    LateItem item =
-        new LateItem(
-            LateItem.Kind.REVIEW,
-            "review-1",
-            "Review",
-            "T-1",
-            "T-1",
-            Standing.OVERDUE,
-            List.of(renamed, earlierLocalDate, namesake),
-            "",
-            "",
-            Optional.empty(),
-            "");
+    LateItem item = item(renamed, earlierLocalDate, namesake);
 
     assertThat(signedOff(Optional.empty(), true).missedNationalDuties(item))
         .containsExactly(renamed);
@@ -56,6 +47,58 @@ class ReviewProgressWordsTest {
   @Test
   void a_sign_off_is_kept_from_a_reader_who_may_not_know_the_outcome() {
     assertThat(signedOff(Optional.empty(), false).unpublished()).isEmpty();
+  }
+
+  @Test
+  void a_booking_is_named_only_to_a_reader_who_can_open_the_case() {
+    LateItem item = item(overdue("recommendation", RECOMMEND, false));
+    ReviewProgressWords words =
+        with(task("recommendation", Task.Kind.BOOK, TaskOwner.BUSINESS_UNIT, "Book the meeting"));
+    ReviewProgressWords booked =
+        with(
+            task(
+                "recommendation", Task.Kind.DECIDE_AT_MEETING, TaskOwner.BUSINESS_UNIT, RECOMMEND));
+
+    assertThat(words.mainPoint(item, item.tasks()))
+        .contains("is waiting for the MK Together Team to book the meeting");
+    assertThat(booked.mainPoint(item, item.tasks())).isEmpty();
+    assertThat(words.onlyListedIn(item)).isEqualTo(booked.onlyListedIn(item));
+  }
+
+  @Test
+  void a_sign_off_that_is_awaited_is_named_only_to_a_reader_who_can_open_the_case() {
+    LateItem item = item(overdue("national-panel-outcome", "Send the outcome", true));
+    TaskOwner signer = new TaskOwner("person:1", "the signer");
+    ReviewProgressWords words =
+        with(task("report", Task.Kind.SIGN_OFF_REPORT, signer, "Sign off the report"));
+
+    assertThat(words.mainPoint(item, item.tasks()))
+        .isEqualTo("“Send the outcome” is waiting for the signer to sign off the report.");
+    assertThat(words.onlyListedIn(item).mainPoint(item, item.tasks())).isEmpty();
+  }
+
+  private static ReviewProgressWords with(Task task) {
+    return new ReviewProgressWords(POLICY, signedOff(MAY, true).review(), true, List.of(task), DAY);
+  }
+
+  private static Task task(String step, Task.Kind kind, TaskOwner owner, String name) {
+    Task.Timing timing = new Task.Timing(MAY.orElseThrow(), Optional.empty(), Optional.empty());
+    return new Task("review-1", step, kind, owner, name, timing, Task.Rank.FIRST);
+  }
+
+  private static LateItem item(LateTask... tasks) {
+    return new LateItem(
+        LateItem.Kind.REVIEW,
+        "review-1",
+        "Review",
+        "T-1",
+        "T-1",
+        Standing.OVERDUE,
+        List.of(tasks),
+        "",
+        "",
+        Optional.empty(),
+        "");
   }
 
   private static LateTask overdue(String step, String name, boolean national) {
