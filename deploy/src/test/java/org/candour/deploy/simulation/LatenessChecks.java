@@ -131,6 +131,9 @@ final class LatenessChecks {
     Set<List<Object>> overdue = new HashSet<>();
     for (ReviewStatus review : state.assessment().all()) {
       for (StepStatus step : review.steps()) {
+        if (state.assessment().concernsOtherCases(review, step)) {
+          continue;
+        }
         step.due().stream()
             .filter(due -> !due.target() && due.state() == StepDeadline.State.OVERDUE)
             .forEach(due -> overdue.add(taskAndOwner(review, step, due)));

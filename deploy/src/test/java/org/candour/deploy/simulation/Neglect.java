@@ -109,9 +109,8 @@ final class Neglect {
   }
 
   Stream<StepDeadline> deadlines(String reference) {
-    return CaseState.read(world, reference).assessment().all().stream()
-        .flatMap(review -> review.due().stream())
-        .filter(due -> !due.target() && due.isOpen());
+    return CaseState.read(world, reference).assessment().open().stream()
+        .filter(due -> !due.target());
   }
 
   Action agree(String reference) {
