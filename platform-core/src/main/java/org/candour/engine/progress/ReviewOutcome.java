@@ -85,9 +85,14 @@ public record ReviewOutcome(
     }
     return Stream.concat(
             decisions.stream().filter(decision -> type.measuredBy().contains(decision.id())),
-            decisions.stream().filter(decision -> decision.guard().onlyWhen().isEmpty()))
+            decisions.stream().filter(ReviewOutcome::isNeededInEveryCase))
         .limit(1)
         .toList();
+  }
+
+  /** A decision for each item of a list is not needed while that list is empty. */
+  private static boolean isNeededInEveryCase(Step.Decision decision) {
+    return decision.guard().onlyWhen().isEmpty() && decision.items().forEach().isEmpty();
   }
 
   /**

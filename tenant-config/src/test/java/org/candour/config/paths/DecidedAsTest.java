@@ -173,6 +173,25 @@ class DecidedAsTest {
     assertThat(c.assessment().findings()).isEmpty();
   }
 
+  @Test
+  void is_not_displaced_by_an_earlier_decision_that_is_made_for_each_item_of_a_list() {
+    String policy =
+        POLICY
+            .replace("{ name: Go ahead, counts as: learning-review }", "Go ahead")
+            .replace(
+                "      scope: {",
+                """
+                      again: { decision: Response, who: chair, rule: NS-G-01, for each: unchanged result, options: { more: More action, enough: No more action }, if they disagree: not set }
+                      scope: {\
+                """);
+
+    assertThat(
+            ReviewOutcome.mainDecisions(
+                PolicyFixtures.parse(policy).pathway("thematic").orElseThrow()))
+        .extracting(Step::id)
+        .containsExactly("scope");
+  }
+
   private static List<OwedTask.Timing> owed(CaseDriver c, String step) {
     return new CaseSummariser(c.caseFile(), c.assessment())
         .summarise("case").tasks().stream()
