@@ -78,6 +78,10 @@ class SubjectsInvariantTest {
           "history|export|redacted copy|pack .* \\d+",
               "They reproduce the entries, as they were made.");
 
+  /** The start of a cell that holds only a number, and links to a part of the pack. */
+  private static final String LINKED_PAGE_NUMBER =
+      "Cell\\[text=\\d+(?=, note=[^\\]]*, part=OptionalInt\\[)";
+
   private static final Setting KENT =
       new Setting(
           "kent", "kent-police", "practice-review", "rapid-review", "decision", "outcome-to-panel");
@@ -172,7 +176,7 @@ class SubjectsInvariantTest {
     unnumbered.replaceAll(
         (name, text) ->
             name.endsWith(" cover")
-                ? text.replaceAll(", \\d+]", "]")
+                ? text.replaceAll(", \\d+]", "]").replaceAll(LINKED_PAGE_NUMBER, "Cell[text=")
                 : text.replaceAll("\\(page \\d+\\)", "(page)"));
     return unnumbered;
   }

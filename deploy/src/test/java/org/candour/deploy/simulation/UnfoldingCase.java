@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.meetings.packs.PackView;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Facts;
@@ -462,12 +464,9 @@ final class UnfoldingCase {
     List<String> referrers =
         List.of(setting.police(), SCHOOL, state.assessment().review(RAPID).orElseThrow().agency());
     for (Agency agency : world.framework().policyAgencies()) {
+      String credit = Pattern.quote(agency.name()) + "(:| \\().*Made a referral.*";
       claim(
-          !referrers.contains(agency.id())
-              || report
-                  .lines()
-                  .anyMatch(
-                      line -> line.startsWith(agency.name() + " | ") && line.contains("referral")),
+          !referrers.contains(agency.id()) || report.lines().anyMatch(line -> line.matches(credit)),
           "the report credits the referral from " + agency.name());
     }
   }
@@ -499,7 +498,7 @@ final class UnfoldingCase {
       claim(
           day != null
               && rows.stream()
-                  .filter(row -> row.matches(".*\\b" + LondonTime.format(day) + ".*"))
+                  .filter(row -> row.matches(".*\\b" + LondonTime.formatShort(day) + ".*"))
                   .anyMatch(row -> given.size() == 1 || row.contains(item.child())),
           "the report has the %s on %s, in %s".formatted(item.notice(), day, rows));
     }
@@ -538,9 +537,11 @@ final class UnfoldingCase {
     }
   }
 
+  /** Returns the report with each row's label and note on the line of the words beside them. */
   private String report() {
-    return PaperText.of(
-        world.casework().reports().paper(world.manager(), reference, RAPID).orElseThrow());
+    GeneratedPaper paper =
+        world.casework().reports().paper(world.manager(), reference, RAPID).orElseThrow();
+    return PaperText.of(PlainPassages.of(paper.passages()));
   }
 
   private ReviewType type(String id) {
