@@ -31,6 +31,9 @@ record Answers(Dice dice, LocalDate today) {
   static final String TEXT = "Invented for the simulation.";
   static final long PENCE = 100_000;
 
+  /** Each word of a name is looked for in shared text, so a sentence cannot stand in for one. */
+  private static final String NAME = "Thessaly Orrinshaw";
+
   private static final List<Integer> AGES = List.of(0, 4, 15, 17, 19, 23, 45, 80);
   private static final int DRAWS = 400;
   private static final int YEARS_PUBLIC = 10;
@@ -148,7 +151,11 @@ record Answers(Dice dice, LocalDate today) {
       case MONEY -> new Value.Money(PENCE);
       case PERSON -> new Value.Text("Ysolde Varnham");
       case CASES, DOCUMENT -> new Value.NotKnown();
-      case TEXT -> new Value.Text(dice.words().map(UniqueWords::next).orElse(TEXT));
+      case TEXT ->
+          new Value.Text(
+              dice.words()
+                  .map(UniqueWords::next)
+                  .orElse(field.meaning().namesAnyone() ? NAME : TEXT));
       case NARRATIVE ->
           new Value.Text(
               dice.words()
