@@ -174,6 +174,10 @@ final class RelatedCases {
     return "We called at " + address() + ".";
   }
 
+  private String direction() {
+    return "Go to " + address() + " today.";
+  }
+
   String sentence() {
     return "The lodger " + words.get(Secret.ANSWER) + " was seen on the stairs.";
   }
@@ -276,19 +280,29 @@ final class RelatedCases {
   private void repeatIn(String reference) {
     String text = repeatInNote(reference);
     ProtectedCase.saveAnalysis(world, reference, text);
-    try {
-      ProtectedCase.agreeAction(world, reference, text);
-    } catch (Attempts.Refusal refusal) {
-      assertThat(refusal).as("only protected words are refused").hasMessageMatching(REFUSED);
+    if (!agreeAction(reference, text)) {
+      // The pack prints the actions, so one must still hold the sentence that is not protected.
+      Stream.of(direction(), sentence()).forEach(part -> agreeAction(reference, part));
     }
     if (setting.makesPacks()) {
       world.makePack(reference, REVIEW);
     }
   }
 
+  /** Returns false if the action is refused for repeating protected words. */
+  private boolean agreeAction(String reference, String text) {
+    try {
+      ProtectedCase.agreeAction(world, reference, text);
+      return true;
+    } catch (Attempts.Refusal refusal) {
+      assertThat(refusal).as("only protected words are refused").hasMessageMatching(REFUSED);
+      return false;
+    }
+  }
+
   /** Returns the text of the note. */
   String repeatInNote(String reference) {
-    String text = "Go to " + address() + " today. " + sentence();
+    String text = direction() + " " + sentence();
     Attempts.submit(
         world.casework().sharedNotes()::add, manager, reference, new NoteCommand.AddCaseNote(text));
     return text;
