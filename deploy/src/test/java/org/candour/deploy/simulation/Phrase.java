@@ -105,6 +105,13 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
                       .impacts()
                       .filter(ActionPlanEvent.ImpactChecked.Result.IMPROVED::equals)
                       .count()),
+          counting(
+              "# reports? (is|are) signed off, but not published",
+              reading ->
+                  reading
+                      .everyReview()
+                      .filter(review -> review.awaitsPublication(reading.end()))
+                      .count()),
           counting("We agreed # actions? in", Reading::agreedBefore),
           counting(
               "decided not to act on #",

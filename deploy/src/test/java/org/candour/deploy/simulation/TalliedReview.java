@@ -109,6 +109,13 @@ final class TalliedReview {
     return !decided.isAfter(day) && outcomeOn(day).filter(TalliedReview::leadsToReview).isPresent();
   }
 
+  boolean awaitsPublication(LocalDate day) {
+    return wasFullOn(day)
+        && !signedOff.isAfter(day)
+        && published.isAfter(day)
+        && closed.isAfter(day);
+  }
+
   boolean isOverdueOn(LocalDate day) {
     return limit.isBefore(day) && limitMet.isAfter(day);
   }
