@@ -133,7 +133,9 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
       return;
     }
     comment.agency().ifPresent(this::validateAgency);
-    validateText(comment, comments);
+    boolean agencyOwesReply =
+        check.filter(checks::isOpen).filter(open -> !open.hasReplied()).isPresent();
+    validateText(comment, !agencyOwesReply && comments.hasReplied(person(), comment.version()));
     if (comment.nothing()
         && asMember.isEmpty()
         && check.filter(FactChecks.Check::hasReplied).isPresent()
@@ -161,7 +163,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
     }
   }
 
-  private void validateText(CommentEvent.DraftCommented comment, Comments comments) {
+  private void validateText(CommentEvent.DraftCommented comment, boolean hasReplied) {
     if (!comment.nothing()) {
       result.addViolation(
           NarrativeCheck.required(
@@ -175,7 +177,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
           Reason.input(
               CommentEvent.DraftCommented.TEXT,
               "You have entered a comment. Send it, or delete it if you have no comments."));
-    } else if (!context.isBusinessUnit() && comments.hasReplied(person(), comment.version())) {
+    } else if (!context.isBusinessUnit() && hasReplied) {
       result.addViolation(Reason.integrity("version", "You have already replied on this version."));
     }
   }

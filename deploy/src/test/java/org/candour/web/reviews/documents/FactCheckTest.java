@@ -301,6 +301,23 @@ class FactCheckTest {
   }
 
   @Test
+  void takes_no_comments_from_someone_who_has_replied_in_another_capacity() {
+    review.appoint(
+        mo, new PersonId("pat"), "school", new WorksFor("school"), LocalDate.of(2026, 1, 1));
+    review.attachReport("Nia Alder was seven.");
+    done(send("mo", 1, "police", "school"));
+    done(comment("pat", 1, "We came on Tuesday."));
+
+    assertThat(tasks("pat")).contains(Task.Kind.CHECK_FACTS);
+    assertThat(page("pat")).contains(">No comments<");
+    done(comment("pat", 1, ""));
+
+    assertThat(tasks("pat")).doesNotContain(Task.Kind.CHECK_FACTS);
+    assertThat(page("pat")).doesNotContain(">No comments<");
+    assertRefused(comment("pat", 1, ""), "already replied");
+  }
+
+  @Test
   void runs_from_the_reviewers_choice_to_sign_off() {
     review.attachReport("An early draft.");
     review.attachReport("Nia Alder was seven.");

@@ -48,11 +48,12 @@ public record DocumentsView(
         document.comments().stream()
             .filter(comment -> comment.event().version() == newest)
             .anyMatch(comment -> comment.entry().metadata().by().person().equals(reader));
-    boolean colleagueReplied =
-        document.rounds().isEmpty()
-            && document.factCheck().checks().stream()
-                .filter(shown -> shown.own() && shown.version() == newest)
-                .allMatch(shown -> shown.check().hasReplied());
-    return canCommentForAgencies() || !(hasReplied || colleagueReplied);
+    boolean agencyOwesReply =
+        document.factCheck().checks().stream()
+            .filter(shown -> shown.own() && shown.version() == newest)
+            .anyMatch(shown -> !shown.check().hasReplied());
+    return canCommentForAgencies()
+        || agencyOwesReply
+        || (!hasReplied && !document.rounds().isEmpty());
   }
 }
