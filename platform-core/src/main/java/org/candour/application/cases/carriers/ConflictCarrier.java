@@ -3,6 +3,7 @@ package org.candour.application.cases.carriers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -378,13 +379,25 @@ public final class ConflictCarrier {
     if (identifiers == null) {
       identifiers = in.data().cases().allIdentifiers();
     }
+    return sharingPartOfName(people, identifiers);
+  }
+
+  /** The same, among a few cases, without reading the partnership's others. */
+  List<CaseRow> sharingPartOfName(CasePeople people, List<CaseRow> among) {
+    Map<CaseRow, CaseIdentifiers> known = new LinkedHashMap<>();
+    among.forEach(row -> known.put(row, in.data().cases().identifiersOf(row)));
+    return sharingPartOfName(people, known);
+  }
+
+  private static List<CaseRow> sharingPartOfName(
+      CasePeople people, Map<CaseRow, CaseIdentifiers> cases) {
     Set<String> words =
         people
             .everyone()
             .flatMap(person -> person.identifyingNames().stream())
             .flatMap(List::stream)
             .collect(Collectors.toSet());
-    return identifiers.entrySet().stream()
+    return cases.entrySet().stream()
         .filter(
             each ->
                 each.getValue().names().stream()

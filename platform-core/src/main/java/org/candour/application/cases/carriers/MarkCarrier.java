@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
@@ -30,6 +29,7 @@ import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.CasePeople;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -116,21 +116,19 @@ record MarkCarrier(ReferralSource in) {
   /** Returns the related cases that share a name with this one, if either has had a warning. */
   private List<CaseRow> related(String caseId, Journal journal) {
     boolean warns = WarnedAddresses.everWarned(journal);
-    Set<String> warned =
-        in
-            .tx()
+    List<CaseRow> warned =
+        in.tx()
             .repository(DisclosureRepository.class)
-            .marked(in.partnership(), CaseAccessProjection.WARNED)
-            .stream()
-            .map(CaseRow::id)
-            .collect(Collectors.toSet());
+            .marked(in.partnership(), CaseAccessProjection.WARNED);
     if (!warns && warned.isEmpty()) {
       return List.of();
     }
     ConflictCarrier cases = new ConflictCarrier(in);
     CaseRow here = cases.row(caseId);
-    return cases.sharingPartOfName(cases.peopleIn(here)).stream()
-        .filter(row -> warns || warned.contains(row.id()))
+    CasePeople people = cases.peopleIn(here);
+    List<CaseRow> candidates =
+        warns ? cases.sharingPartOfName(people) : cases.sharingPartOfName(people, warned);
+    return candidates.stream()
         .filter(row -> new RestrictionCarrier(in).relation(row, here).isPresent())
         .toList();
   }
