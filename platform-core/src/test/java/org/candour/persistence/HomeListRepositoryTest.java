@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The home page's lists that have rows")
 class HomeListRepositoryTest {
   private static Set<HomeList> of(TestStore db, PersonId person) {
-    return db.repository(HomeListRepository.class).withRows(db.here(), person);
+    return db.repository(HomeListRepository.class).withRows(db.here(), person, TestStore.NOW);
   }
 
   @Test
@@ -36,7 +36,7 @@ class HomeListRepositoryTest {
             HomeList.MEETING_RECORDS,
             HomeList.SENT_PACKS,
             HomeList.OPEN_ACTIONS,
-            HomeList.IMPORTED_HISTORY,
+            HomeList.LATE_IMPORTED_ACTIONS,
             HomeList.SETUP_TASKS,
             HomeList.LOST_PERIODS,
             HomeList.FAILED_MESSAGES);

@@ -122,8 +122,15 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   /** Counts, for the business unit, the questions whose meaning the latest version leaves open. */
   public static int ambiguousQuestions(RequestContext request) {
     List<Framework> versions = request.data().history().versions();
+    Framework newest = versions.get(versions.size() - 1);
     return request.caller().inBusinessUnit()
-        ? new PolicyMeanings(versions.get(versions.size() - 1)).countAmbiguous()
+        ? request
+            .data()
+            .recentResult(
+                PolicyMeanings.class,
+                request.now(),
+                Integer.class,
+                () -> new PolicyMeanings(newest).countAmbiguous())
         : 0;
   }
 

@@ -1,11 +1,9 @@
 package org.candour.persistence.sql;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
@@ -77,13 +75,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   public List<DisclosureRepository.Task> tasks(PartnershipId partnership) {
     return sql.query(
         "select * from disclosure_task where partnership = ? order by subject, place, case_id",
-        row ->
-            new DisclosureRepository.Task(
-                row.getString("subject"),
-                row.getLong("place"),
-                row.getString("case_id"),
-                row.getString("body"),
-                row.getString("person")),
+        SqlDisclosureRepository::task,
         List.of(partnership));
   }
 
@@ -97,22 +89,24 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   }
 
   @Override
-  public List<String> matchedReferrals(PartnershipId partnership) {
-    return sql.strings(
-        "select distinct r.reference from disclosure_task t join public_referral r"
-            + " on r.partnership = t.partnership and r.reference = t.case_id where t.partnership = ?",
+  public List<ListedTask> sharedTasks(PartnershipId partnership) {
+    return sql.query(
+        "select t.*, e.recorded, r.reference from disclosure_task t"
+            + " left join journal_entry e force index (primary) on e.partnership = t.partnership and e.subject = t.subject and e.place = t.place"
+            + " left join public_referral r on r.partnership = t.partnership and r.reference = t.case_id"
+            + " where t.partnership = ? and t.person = '' order by t.subject, t.place, t.case_id",
+        row ->
+            new ListedTask(
+                task(row), SqlTimestamps.read(row, "recorded"), row.getString("reference") != null),
         List.of(partnership));
   }
 
-  @Override
-  public Optional<Instant> firstRecorded(PartnershipId partnership, List<Task> tasks) {
-    List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    tasks.forEach(task -> values.addAll(List.of(task.subject(), task.sequence())));
-    return sql.queryOne(
-        "select min(recorded) from journal_entry force index (primary) where partnership = ? and ("
-            + String.join(" or ", Collections.nCopies(tasks.size(), "(subject = ? and place = ?)"))
-            + ")",
-        row -> SqlTimestamps.read(row, 1),
-        values);
+  private static Task task(ResultSet row) throws SQLException {
+    return new Task(
+        row.getString("subject"),
+        row.getLong("place"),
+        row.getString("case_id"),
+        row.getString("body"),
+        row.getString("person"));
   }
 }

@@ -2,6 +2,7 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -12,6 +13,9 @@ import org.candour.application.common.store.HomeListRepository;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.ProtectionTask;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** Probes each list's table. A probe must match every row that the list's own query can return. */
 public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
@@ -22,8 +26,22 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
           .map(list -> probe(list).column(list))
           .collect(Collectors.joining(", ", "select ", ""));
 
-  /** A condition on a partnership's rows of one table. Each of its parameters is the person. */
-  private record Probe(String table, String condition) {
+  private enum Parameter {
+    PERSON,
+    TODAY,
+    NOW
+  }
+
+  /**
+   * A condition on a partnership's rows of one table.
+   *
+   * @param parameter what each of its placeholders stands for
+   */
+  private record Probe(String table, String condition, Parameter parameter) {
+    Probe(String table, String condition) {
+      this(table, condition, Parameter.PERSON);
+    }
+
     String column(HomeList list) {
       return "exists (select 1 from "
           + table
@@ -57,7 +75,21 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
           new Probe("to_confirm force index (to_confirm_waits)", "waits = true");
       case OPEN_ACTIONS ->
           new Probe("case_action force index (case_action_state)", SqlActionRepository.OUTSTANDING);
-      case IMPORTED_HISTORY -> new Probe("past_review force index (past_review_counted)", "true");
+      case LATE_IMPORTED_ACTIONS ->
+          new Probe(
+              "past_item force index (past_item_status)",
+              SqlHistoryRepository.OPEN + " and due_on < ?",
+              Parameter.TODAY);
+      case UNFINISHED_IMPORTS ->
+          new Probe("past_review force index (past_review_state)", "state = 'UNFINISHED'");
+      case PROTECTION_CHECKS ->
+          new Probe(
+              "open_task force index (open_task_step)", "step = '" + ProtectionTask.STEP + "'");
+      case EXPIRED_PROJECTIONS ->
+          new Probe(
+              "review_case force index (review_case_projected_until)",
+              "projected_until <= ?",
+              Parameter.NOW);
       case MINUTES -> new Probe("minutes_turn force index (minutes_turn_person)", "person = ?");
       case SENT_PACKS -> new Probe("pack", "sent_at is not null");
       case RETURN_APPROVALS ->
@@ -69,11 +101,18 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
   }
 
   @Override
-  public Set<HomeList> withRows(PartnershipId partnership, PersonId person) {
-    List<String> values = new ArrayList<>();
+  public Set<HomeList> withRows(PartnershipId partnership, PersonId person, Instant now) {
+    List<Object> values = new ArrayList<>();
     for (HomeList list : LISTS) {
+      Probe probe = probe(list);
+      Object value =
+          switch (probe.parameter()) {
+            case PERSON -> person.value();
+            case TODAY -> LondonTime.dayOf(now);
+            case NOW -> SqlTimestamps.forComparison(now);
+          };
       values.add(partnership.value());
-      values.addAll(Collections.nCopies(probe(list).parameters(), person.value()));
+      values.addAll(Collections.nCopies(probe.parameters(), value));
     }
     return sql.queryOne(QUERY, SqlHomeListRepository::lists, values);
   }

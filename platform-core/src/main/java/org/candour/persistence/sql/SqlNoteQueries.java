@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.notes.NoteRepository.CaseWithTasks;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.notes.OwnTaskItem;
@@ -18,18 +19,21 @@ import org.candour.proof.ByteString;
 
 /** The statements on private notes that involve other tables: case access and appointments. */
 public record SqlNoteQueries(Sql sql) {
+  private static final String WITH_CASE =
+      "select c.*, n.subject, n.person, n.about as note_about, n.written_at, n.content, n.due_on, n.done";
 
   public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value(), scope.person().value()));
     String open = new CaseAccessSql(partnership, scope).and("n.subject", values);
     values.add(maximum);
     return sql.query(
-        "select n.*, c.reference from own_note n force index (own_note_due) straight_join review_case c"
+        WITH_CASE
+            + " from own_note n force index (own_note_due) straight_join review_case c"
             + " force index (primary) on c.partnership = n.partnership and c.id = n.subject"
             + " where n.partnership = ? and n.person = ? and n.due_on is not null and n.done = 0"
             + open
             + " order by n.due_on, n.subject, n.about limit ?",
-        row -> new OwnTaskItem(row.getString("reference"), note(row)),
+        SqlNoteQueries::task,
         values);
   }
 
@@ -40,17 +44,13 @@ public record SqlNoteQueries(Sql sql) {
     }
     List<CaseWithTasks> rows =
         sql.query(
-            "select c.*, n.subject, n.person, n.about as note_about, n.written_at, n.content, n.due_on, n.done"
+            WITH_CASE
                 + " from review_case c force index (review_case_reference) left join own_note n force index (primary) on n.partnership = c.partnership and n.subject = c.id"
                 + " and n.person = ? and n.due_on is not null and n.done = 0 where c.partnership = ? and c.reference = ?",
             found ->
                 new CaseWithTasks(
                     SqlCaseRepository.row(found),
-                    found.getString("person") == null
-                        ? List.of()
-                        : List.of(
-                            new OwnTaskItem(
-                                found.getString("reference"), note(found, "note_about")))),
+                    found.getString("person") == null ? List.of() : List.of(task(found))),
             List.of(person, partnership, reference));
     return rows.stream()
         .findFirst()
@@ -82,5 +82,10 @@ public record SqlNoteQueries(Sql sql) {
         ByteString.of(row.getBytes("content")),
         Optional.ofNullable(row.getObject("due_on", LocalDate.class)),
         row.getBoolean("done"));
+  }
+
+  private static OwnTaskItem task(ResultSet row) throws SQLException {
+    CaseRow inCase = SqlCaseRepository.row(row);
+    return new OwnTaskItem(inCase.reference(), inCase.about(), note(row, "note_about"));
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.application.common.store;
 
+import java.time.Instant;
 import java.util.Set;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -25,7 +26,11 @@ public interface HomeListRepository {
     MINUTES,
     SENT_PACKS,
     OPEN_ACTIONS,
-    IMPORTED_HISTORY,
+    LATE_IMPORTED_ACTIONS,
+    UNFINISHED_IMPORTS,
+    PROTECTION_CHECKS,
+    /** Not a list, but the cases that must be projected again before any list is read. */
+    EXPIRED_PROJECTIONS,
     RETURN_APPROVALS,
     SETUP_TASKS,
     LOST_PERIODS,
@@ -36,5 +41,5 @@ public interface HomeListRepository {
    * Returns the lists that may have rows for a person, in one statement. It checks no permissions,
    * so a list's own query may still find nothing.
    */
-  Set<HomeList> withRows(PartnershipId partnership, PersonId person);
+  Set<HomeList> withRows(PartnershipId partnership, PersonId person, Instant now);
 }

@@ -187,7 +187,8 @@ public record LateListQuery(RequestContext request) {
     ReviewSummaryQuery summaries = new ReviewSummaryQuery(request);
     return summaries.readUnfinished(
         withRows.contains(HomeList.EXCLUSIONS) ? summaries.conflicts() : Set.of(),
-        withRows.contains(HomeList.IMPORTED_HISTORY),
+        withRows.contains(HomeList.LATE_IMPORTED_ACTIONS)
+            || withRows.contains(HomeList.UNFINISHED_IMPORTS),
         droppedSince);
   }
 

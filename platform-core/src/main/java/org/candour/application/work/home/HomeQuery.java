@@ -54,12 +54,12 @@ record HomeQuery(
   private static final int MEMBER_MEETING_DAYS = 120;
 
   static HomeQuery of(RequestContext request) {
-    request.listings().refreshExpired();
+    Set<HomeList> withRows = probe(request);
+    if (withRows.contains(HomeList.EXPIRED_PROJECTIONS)) {
+      request.listings().refreshExpired();
+      withRows = probe(request);
+    }
     WorkListQueries lists = new WorkListQueries(request);
-    Set<HomeList> withRows =
-        request
-            .repository(HomeListRepository.class)
-            .withRows(request.partnership(), request.person());
     AccessScope scope = lists.owingScope();
     return new HomeQuery(
         request,
@@ -67,6 +67,12 @@ record HomeQuery(
         withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
         withRows,
         DueDuty.rows(request));
+  }
+
+  private static Set<HomeList> probe(RequestContext request) {
+    return request
+        .repository(HomeListRepository.class)
+        .withRows(request.partnership(), request.person(), request.now());
   }
 
   static boolean requiresDeclarations(RequestContext request) {
@@ -173,7 +179,7 @@ record HomeQuery(
 
   private List<HomeView.AgencyCount> overdueActions() {
     if (!withRows.contains(HomeList.OPEN_ACTIONS)
-        && !withRows.contains(HomeList.IMPORTED_HISTORY)) {
+        && !withRows.contains(HomeList.LATE_IMPORTED_ACTIONS)) {
       return List.of();
     }
     Register register = request.framework().register();

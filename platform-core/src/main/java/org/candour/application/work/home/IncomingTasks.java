@@ -1,6 +1,7 @@
 package org.candour.application.work.home;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -166,7 +167,9 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
   }
 
   private Stream<ListedTask> texts() {
-    List<DisclosureRepository.Task> texts = ReferredTextService.tasks(request);
+    List<String> closed =
+        withRows.contains(HomeList.EXCLUSIONS) ? request.closedCases() : List.of();
+    List<DisclosureRepository.ListedTask> texts = ReferredTextService.tasks(request, closed);
     if (texts.isEmpty()) {
       return Stream.empty();
     }
@@ -176,9 +179,9 @@ record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> wi
             "Check " + Plural.count(texts.size(), "shared text") + " that may identify a person",
             "",
             "/text-to-check",
-            request
-                .repository(DisclosureRepository.class)
-                .firstRecorded(request.partnership(), texts)
+            texts.stream()
+                .flatMap(text -> text.recorded().stream())
+                .min(Comparator.naturalOrder())
                 .map(Timing::arrived)
                 .orElse(Timing.WAITING)));
   }

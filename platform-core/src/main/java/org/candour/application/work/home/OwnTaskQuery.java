@@ -33,7 +33,7 @@ final class OwnTaskQuery {
   private static final int MAX_CHECKS = 5;
 
   private final Instant now;
-  private final boolean inBusinessUnit;
+  private final boolean checksProtections;
   private final OwnWork dated;
   private final TaskQuery inCases;
   private final ReturnApprovalTasks returns;
@@ -44,7 +44,8 @@ final class OwnTaskQuery {
   OwnTaskQuery(HomeQuery home, ReferenceDataCache cache, boolean mailServer) {
     RequestContext request = home.request();
     now = request.now();
-    inBusinessUnit = request.caller().inBusinessUnit();
+    boolean inBusinessUnit = request.caller().inBusinessUnit();
+    checksProtections = inBusinessUnit && home.withRows().contains(HomeList.PROTECTION_CHECKS);
     dated = new OwnWork(request, home.to(), home.recurring());
     inCases = new TaskQuery(request, home.to());
     returns =
@@ -74,7 +75,7 @@ final class OwnTaskQuery {
             Math.max(
                 size, tasks.stream().filter(task -> !task.sortsAt(now).isAfter(tonight)).count());
     List<ListedTask> rows = new ArrayList<>(slice(tasks, 1, shown));
-    if (inBusinessUnit && undated.total() > 0) {
+    if (checksProtections) {
       protectionChecks().filter(check -> !rows.contains(check)).forEach(rows::add);
     }
     return new ListRows.Page<>(

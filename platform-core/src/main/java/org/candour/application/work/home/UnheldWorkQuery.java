@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
@@ -36,7 +37,7 @@ public record UnheldWorkQuery(RequestContext request, AccessScope scope) {
             .owedBy(
                 request.partnership(),
                 Optional.of(scope),
-                vacancies.ownerCodes(),
+                vacantOwners(vacancies).codes(),
                 request.now(),
                 MOST)
             .stream()
@@ -49,6 +50,19 @@ public record UnheldWorkQuery(RequestContext request, AccessScope scope) {
         .map(work -> found(work, vacancies))
         .sorted(Comparator.comparing(found -> found.owner().label()))
         .toList();
+  }
+
+  private record VacantOwners(Set<String> codes) {}
+
+  /** They depend only on the policy, the people and the day, but take a look at every role. */
+  private VacantOwners vacantOwners(Vacancies vacancies) {
+    return request
+        .data()
+        .recentResult(
+            List.of(VacantOwners.class, request.today()),
+            request.now(),
+            VacantOwners.class,
+            () -> new VacantOwners(Set.copyOf(vacancies.ownerCodes())));
   }
 
   private static Found found(List<TaskRepository.Owed> work, Vacancies vacancies) {

@@ -40,19 +40,14 @@ record WorkListPageBuilder(
    * A row whose case is read only if it is shown.
    *
    * @param action the action that it lists, whose text has to be read from its case
-   * @param task the private task that it lists, which needs the subject of its case
    */
-  private record LazyRow(WorkRow row, Optional<ActionItem> action, Optional<PrivateTask> task) {
+  private record LazyRow(WorkRow row, Optional<ActionItem> action) {
     static LazyRow of(WorkRow row) {
-      return new LazyRow(row, Optional.empty(), Optional.empty());
+      return new LazyRow(row, Optional.empty());
     }
 
     static LazyRow of(WorkRow row, ActionItem action) {
-      return new LazyRow(row, Optional.of(action), Optional.empty());
-    }
-
-    static LazyRow of(WorkRow row, PrivateTask task) {
-      return new LazyRow(row, Optional.empty(), Optional.of(task));
+      return new LazyRow(row, Optional.of(action));
     }
   }
 
@@ -81,8 +76,7 @@ record WorkListPageBuilder(
                         item ->
                             LazyRow.of(
                                 row(item, "An action", CaseSubject.unknown(), request), item)),
-                NoteService.tasks(request).stream()
-                    .map(task -> LazyRow.of(row(task, CaseSubject.unknown(), request), task)))
+                NoteService.tasks(request).stream().map(task -> LazyRow.of(row(task, request))))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
   }
@@ -100,7 +94,7 @@ record WorkListPageBuilder(
                                 action.getValue().what(),
                                 inCase.about(),
                                 request)),
-            ownTasks.stream().map(task -> row(PrivateTask.of(task), inCase.about(), request)))
+            ownTasks.stream().map(task -> row(PrivateTask.of(task), request)))
         .toList();
   }
 
@@ -111,31 +105,7 @@ record WorkListPageBuilder(
         .forEach(
             (item, summary) ->
                 worded.put(item, row(item, summary.what(), summary.about(), request())));
-    Map<PrivateTask, WorkRow> named =
-        withSubjects(rows.stream().flatMap(row -> row.task().stream()).toList());
-    return rows.stream()
-        .map(
-            row ->
-                row.action()
-                    .map(worded::get)
-                    .or(() -> row.task().map(named::get))
-                    .orElse(row.row()))
-        .toList();
-  }
-
-  private Map<PrivateTask, WorkRow> withSubjects(List<PrivateTask> tasks) {
-    Map<String, CaseSubject> subjects = new HashMap<>();
-    request()
-        .tx()
-        .cases()
-        .byIds(request().partnership(), tasks.stream().map(PrivateTask::caseId).distinct().toList())
-        .forEach(inCase -> subjects.put(inCase.id(), inCase.about()));
-    Map<PrivateTask, WorkRow> rows = new HashMap<>();
-    for (PrivateTask task : tasks) {
-      CaseSubject about = subjects.getOrDefault(task.caseId(), CaseSubject.unknown());
-      rows.put(task, row(task, about, request()));
-    }
-    return rows;
+    return rows.stream().map(row -> row.action().map(worded::get).orElse(row.row())).toList();
   }
 
   private static WorkRow row(
@@ -152,7 +122,7 @@ record WorkListPageBuilder(
         .withStatus(waits ? Optional.of(item.row().state().displayText()) : Optional.empty());
   }
 
-  private static WorkRow row(PrivateTask task, CaseSubject about, RequestContext request) {
+  private static WorkRow row(PrivateTask task, RequestContext request) {
     Instant end = LondonTime.endOf(task.note().by().orElseThrow());
     return row(
         task.reference(),
@@ -160,7 +130,7 @@ record WorkListPageBuilder(
         "Your own task",
         end,
         !request.now().isBefore(end),
-        task(Task.Kind.OWN, task.note().id(), about, request));
+        task(Task.Kind.OWN, task.note().id(), task.about(), request));
   }
 
   private static WorkRow row(

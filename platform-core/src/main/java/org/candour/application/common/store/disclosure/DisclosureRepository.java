@@ -40,12 +40,17 @@ public interface DisclosureRepository {
 
   List<Task> tasks(PartnershipId partnership);
 
-  /** Returns when the earliest of these tasks' entries was recorded. There must be at least one. */
-  Optional<Instant> firstRecorded(PartnershipId partnership, List<Task> tasks);
+  /** Returns the tasks that are no one person's, with what a list needs to know of each. */
+  List<ListedTask> sharedTasks(PartnershipId partnership);
+
+  /**
+   * A task in a list.
+   *
+   * @param recorded when its entry was recorded
+   * @param matchesReferral whether it names a public referral, and not a case
+   */
+  record ListedTask(Task task, Optional<Instant> recorded, boolean matchesReferral) {}
 
   /** Returns a hash of the answers of each waiting or declined referral, by its reference. */
   Map<String, ByteString> referralTags(PartnershipId partnership);
-
-  /** Returns the references of the public referrals that tasks name. */
-  List<String> matchedReferrals(PartnershipId partnership);
 }

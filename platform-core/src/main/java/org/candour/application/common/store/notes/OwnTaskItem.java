@@ -1,4 +1,6 @@
 package org.candour.application.common.store.notes;
 
-/** A user's personal task, with its case reference. */
-public record OwnTaskItem(String reference, OwnNoteRow note) {}
+import org.candour.domain.criteria.CaseSubject;
+
+/** A user's personal task, with its case's reference and subject. */
+public record OwnTaskItem(String reference, CaseSubject about, OwnNoteRow note) {}
