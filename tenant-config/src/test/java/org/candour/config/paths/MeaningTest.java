@@ -334,6 +334,8 @@ class MeaningTest {
       assertThat(new PolicyMeanings(earlier).countAmbiguous()).isZero();
       assertThat(earlier.facts().values())
           .filteredOn(fact -> newest.meanings().of(fact.id()).isSingle())
+          // Only a declared answer raises a challenge, so an earlier version has no such meaning.
+          .filteredOn(fact -> newest.meanings().of(fact.id()) != Meaning.PANEL_DISAGREES)
           .isNotEmpty()
           .allMatch(fact -> fact.meaning() == newest.meanings().of(fact.id()));
     }
