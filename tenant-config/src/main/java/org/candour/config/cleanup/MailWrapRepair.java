@@ -87,8 +87,11 @@ final class MailWrapRepair {
     return Optional.of(String.join("", lines));
   }
 
+  /** Within open braces, even a line that looks like a new key continues the one above. */
   private boolean isContinuation(int at) {
-    return hadNoRoom(at) && !BEGINS_HERE.matcher(originalLines[at].stripTrailing()).matches();
+    return hadNoRoom(at)
+        && (!BEGINS_HERE.matcher(originalLines[at].stripTrailing()).matches()
+            || isWithinBraces(at));
   }
 
   /** Returns whether the line's first word would have made the previous line too long. */
