@@ -219,7 +219,8 @@ class EditorInvariantTest {
       if (!row.isEmpty() && edit.typed().text(row + ".name").equals(outcome.label())) {
         Outcomes.Next next =
             Outcomes.Next.withField(edit.typed().text(row + ".next")).orElseThrow();
-        List<String> opened = cases.opened(step, outcome.id()).map(ReviewType::id).toList();
+        List<String> opened =
+            cases.openings(step, outcome.id()).map(EditorInvariantTest::startValue).toList();
         boolean asPromised =
             switch (next) {
               case BACK -> step.goesBack(outcome.id());
@@ -232,6 +233,11 @@ class EditorInvariantTest {
         cases.choose(step, outcome.id());
       }
     }
+  }
+
+  /** Returns the form's value for the type that a task opens, and any outcome it is decided as. */
+  private static String startValue(Step opening) {
+    return opening.opens().orElseThrow() + opening.decidedAs().map(as -> "=" + as).orElse("");
   }
 
   /** Adding or removing a step leaves the others under the same outcomes. */

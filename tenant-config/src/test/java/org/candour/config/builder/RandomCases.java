@@ -145,11 +145,16 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
   }
 
   /** Returns the types of review that can be started after an outcome. */
-  Stream<ReviewType> opened(Step step, String outcome) {
+  private Stream<ReviewType> opened(Step step, String outcome) {
+    return openings(step, outcome).flatMap(task -> task.opens().flatMap(framework::pathway).stream());
+  }
+
+  /** Returns the tasks of opening another review that follow an outcome. */
+  Stream<Step> openings(Step step, String outcome) {
     return review.steps().stream()
         .filter(later -> review.precedes(step.id(), later.id()))
         .filter(later -> StepGraph.follows(review, later, step, outcome))
-        .flatMap(later -> later.opens().flatMap(framework::pathway).stream());
+        .filter(later -> later.opens().isPresent());
   }
 
   /** Takes a step and checks what that did. Returns why it was refused, if it was. */
