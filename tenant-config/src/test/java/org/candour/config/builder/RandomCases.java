@@ -24,6 +24,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.PublicationRules;
@@ -71,11 +72,12 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
                 .map(step -> step.step().id() + " " + step.state()))
         .as("steps left when no more can be done %s", refusal)
         .isEmpty();
-    checkNothingOwed(played.status());
+    checkNothingOwed(played);
   }
 
-  /** A review is held open by a gap that the checker names, or has done what it decided to do. */
-  private void checkNothingOwed(ReviewStatus status) {
+  /** A review has reached a gap that the checker names, or has done what it decided to do. */
+  private void checkNothingOwed(PlayedReview played) {
+    ReviewStatus status = played.status();
     if (status.heldOpenBy().isPresent()) {
       assertThat(framework.gaps()).contains(status.heldOpenBy().get());
       assertThat(status.ended()).isEmpty();
@@ -87,17 +89,25 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
               .flatMap(decision::option)
               .filter(DecisionOption::holdsReview)
               .isPresent()
-          && status
-              .closed()
-              .flatMap(ReviewEnding::by)
-              .filter(by -> !by.equals(decision))
-              .isEmpty()) {
+          && status.closed().flatMap(ReviewEnding::by).filter(by -> !by.equals(decision)).isEmpty()
+          && !isGapCarriedOn(made, played)) {
         assertThat(status.steps())
             .filteredOn(later -> review.precedes(decision.id(), later.step().id()))
             .as("the work after %s=%s", decision.id(), made.outcome())
             .anyMatch(later -> later.state() == StepStatus.State.MET);
       }
     }
+  }
+
+  /** A gap holds a review open only until another review is opened in the case. */
+  private boolean isGapCarriedOn(StepStatus made, PlayedReview played) {
+    return framework.gaps().stream()
+            .anyMatch(gap -> gap.step().equals(made.step()) && gap.option().equals(made.outcome()))
+        && played
+            .caseFile()
+            .journal()
+            .activeEntries(ReviewEvent.ReviewOpened.class)
+            .anyMatch(opening -> opening.sequence() > made.sequence().orElseThrow());
   }
 
   /** Plays a case until a step is open. */
@@ -146,7 +156,8 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
 
   /** Returns the types of review that can be started after an outcome. */
   private Stream<ReviewType> opened(Step step, String outcome) {
-    return openings(step, outcome).flatMap(task -> task.opens().flatMap(framework::pathway).stream());
+    return openings(step, outcome)
+        .flatMap(task -> task.opens().flatMap(framework::pathway).stream());
   }
 
   /** Returns the tasks of opening another review that follow an outcome. */

@@ -166,6 +166,20 @@ class OutcomesTest {
   }
 
   @Test
+  void work_that_waits_for_a_step_of_another_outcome_leaves_a_gap() {
+    String policy = POLICY.formatted("counts as: learning-review");
+    String report =
+        "      report: { duty: Reported, who: manager, after: [%s], rule: NS-G-01 }\n      open:";
+
+    assertThat(
+            read(policy.replace("      open:", report.formatted("{ decide: theme }"))).warnings())
+        .isEmpty();
+    assertThat(read(policy.replace("      open:", report.formatted("open"))).warnings())
+        .extracting(FrameworkError::kind)
+        .containsExactly(FrameworkError.Kind.GAP);
+  }
+
+  @Test
   void a_recommendation_that_no_decision_follows_is_a_gap() {
     String policy =
         SOUND
