@@ -189,6 +189,23 @@ class ProgressRepositoryTest {
   }
 
   @Test
+  void someone_who_sees_every_case_does_not_answer_for_their_employer(TestStore db) {
+    List<Task> all =
+        List.of(
+            task("return", "agency:council", Kind.RETURN, Optional.of(NOW)),
+            task("question", "agency:council", Kind.ANSWER_QUESTION, Optional.of(NOW)),
+            task("facts", "agency:council", Kind.CHECK_FACTS, Optional.of(NOW)),
+            task("notify", "agency:council", Kind.DO, Optional.of(NOW)));
+    store(db, db.openCase(db.here()), List.of(REVIEW), all);
+    AccessScope manager = TestStore.ALL.owing(Set.of("agency:council"));
+
+    assertThat(
+            tasks(db, stored -> stored.dated(db.here(), manager, DueFilter.all(), NOW, 9)).first())
+        .extracting(item -> item.task().step())
+        .containsExactly("notify");
+  }
+
+  @Test
   void a_case_whose_tasks_an_earlier_release_wrote_is_outdated(TestStore db) {
     String id = db.openCase(db.here());
     store(db, id, List.of(REVIEW), TASKS);

@@ -30,6 +30,13 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   private static final String ON_PEOPLE =
       "(owes like 'person:%' or owes like 'family-contact:%' or owes like 'agency:%' or purpose = 'appoint_members')";
 
+  /** A row that an earlier release wrote has only a kind, and no purpose. */
+  private static final String NOT_FOR_AGENCY =
+      Stream.of(Task.Kind.values())
+          .filter(Task.Kind::isForAgency)
+          .map(Sql::code)
+          .collect(Collectors.joining("', '", "r.kind <> 'return' and r.purpose not in ('", "')"));
+
   private static final String OF_OWNER =
       " from open_task r force index (open_task_current) where r.partnership = ? and r.owes";
 
@@ -81,7 +88,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
 
     /** Those who see every case never answer for the agency that employs them. */
     Condition ownedBy(AccessScope scope) {
-      return scope.everyCase() ? and("r.kind <> 'return' and r.purpose <> 'reply'") : this;
+      return scope.everyCase() ? and(NOT_FOR_AGENCY) : this;
     }
   }
 
