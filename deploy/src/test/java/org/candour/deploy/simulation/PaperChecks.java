@@ -2,6 +2,7 @@ package org.candour.deploy.simulation;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.reporting.board.PaperLayout;
 import org.candour.application.reporting.figures.Measure;
@@ -15,6 +16,8 @@ import org.candour.domain.body.Register;
  * fault.
  */
 record PaperChecks(World world, Reading reading) {
+  /** A numbered request to the board has a reference and a date, but no figure. */
+  private static final Pattern DECISION_ASKED = Pattern.compile("\\d+\\. ");
 
   /**
    * The list of late work and its verdict are left to {@link LatenessChecks}. Exceptions have their
@@ -43,7 +46,9 @@ record PaperChecks(World world, Reading reading) {
           || passage instanceof Passage.Panel
           || passage instanceof Passage.Labelled
           || passage instanceof Passage.Chapter)) {
-        PlainPassages.texts(passage).forEach(reading::expectSentences);
+        PlainPassages.texts(passage)
+            .filter(text -> !DECISION_ASKED.matcher(text).lookingAt())
+            .forEach(reading::expectSentences);
       }
     }
   }
