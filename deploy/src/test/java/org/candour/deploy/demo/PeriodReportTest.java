@@ -40,9 +40,14 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
 import org.candour.application.common.journal.Redactor;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.history.LiveCase;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.HistoryService;
+import org.candour.application.reporting.history.PastReviewView;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
@@ -52,6 +57,7 @@ import org.candour.application.reviews.reports.ReportTask;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.document.read.table.TableReader;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.CaseSubject;
@@ -108,6 +114,41 @@ class PeriodReportTest {
             "What cannot yet be evidenced",
             "The views of children and families",
             "before the end of the period");
+  }
+
+  @Test
+  void a_published_reviews_progress_counts_the_plan_imported_for_its_case() throws Exception {
+    ReportKey key = new ReportKey(ANNUAL, "2026-04");
+    String table = "adult-findings--published-reviews";
+    String reference = publishedCase();
+    String before = rows(view(MK, key), table).get(0);
+    String plan =
+        """
+        Review,Action,Agency,Due date,Status
+        %1$s,Paint the fence.,mkcc,1/3/2026,In progress
+        %1$s,Clear the gutter.,tvp,1/3/2026,Completed"""
+            .formatted(reference);
+    HistoryService history = casework.history();
+
+    done(
+        history
+            .importer(MK, HistoryContents.ACTIONS)
+            .orElseThrow()
+            .confirm(TableReader.read(plan.getBytes(StandardCharsets.UTF_8)), ImportChoices.NONE));
+    String after = rows(view(MK, key), table).get(0);
+    for (PastReviewView imported : history.list(MK, false, 1).orElseThrow().rows()) {
+      if (imported.review().continuedIn().map(LiveCase::reference).equals(Optional.of(reference))) {
+        done(
+            history.remove(
+                MK,
+                new HistoryCommand.RemoveHistory(imported.review().id(), Optional.empty(), "Test."),
+                NOW));
+      }
+    }
+
+    assertThat(before).contains("We have completed 0 of 2 actions");
+    assertThat(after).contains("We have completed 1 of 4 actions");
+    assertThat(rows(view(MK, key), table).get(0)).isEqualTo(before);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.ThemeIndex;
@@ -20,6 +21,7 @@ import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.domain.learning.Theme;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,26 @@ final class DraftContext {
   /** Returns when its report was withdrawn, even after the period. */
   Optional<LocalDate> withdrawnOn(ReviewSummary review) {
     return asToday(review).flatMap(row -> row.route().withdrawn().stream()).findFirst();
+  }
+
+  /** Returns a review's actions at the period's end, with those imported for its case. */
+  List<ActionSummary> wholePlan(ReviewSummary review) {
+    if (review.imported()) {
+      return review.actions();
+    }
+    Stream<ReviewSummary> imported =
+        request
+            .repository(HistoryRepository.class)
+            .ofCase(request.partnership(), review.subject())
+            .stream()
+            .flatMap(
+                past ->
+                    today.includingConflicts().stream()
+                        .filter(row -> row.subject().equals(past.id())))
+            .flatMap(row -> row.asAt(asAt()).stream());
+    return Stream.concat(Stream.of(review), imported)
+        .flatMap(row -> row.actions().stream())
+        .toList();
   }
 
   /** Such as "1 has since been withdrawn"; empty if none of these has been. */

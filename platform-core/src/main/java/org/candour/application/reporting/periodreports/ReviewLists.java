@@ -83,8 +83,8 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
       draft.gap(section, "“" + label + "” has no findings or recommendations that can be quoted.");
     }
     warnIfImported(draft, section, review);
-    List<ActionSummary> done = review.actions().stream().filter(ActionSummary::isDone).toList();
-    int agreed = review.actions().size();
+    List<ActionSummary> plan = draft.wholePlan(review);
+    int done = (int) plan.stream().filter(ActionSummary::isDone).count();
     table.line(
         List.of(row),
         label,
@@ -99,8 +99,9 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                         .map(day -> ", withdrawn " + ReportPeriod.monthOf(day))
                         .orElse(", to agencies only")),
         String.join("\n", findings),
-        agreed == 0 ? "" : "We have completed " + Headlines.share(done.size(), agreed, "action"),
-        done.stream()
+        plan.isEmpty() ? "" : "We have completed " + Headlines.share(done, plan.size(), "action"),
+        review.actions().stream()
+            .filter(ActionSummary::isDone)
             .flatMap(action -> draft.quotations.action(review, action.id()).stream())
             .limit(EXAMPLE_ACTIONS)
             .collect(Collectors.joining("\n")));
