@@ -152,15 +152,19 @@ record MeetingWork(Visit visit) {
     return "minutes confirmed by " + chair;
   }
 
-  /** A meeting whose day has passed is moved to today. */
+  /** A meeting whose day has passed is moved to today, unless it was held for another case. */
   String hold() {
     CaseView.MeetingLink meeting =
         meeting()
             .filter(found -> !found.concluded())
             .orElseThrow(() -> new Attempts.Refusal("No meeting is booked."));
-    sendLatePapers(meeting);
     SimulatedClock clock = visit.world().clock();
-    if (meeting.startsAt().day().isBefore(clock.today())) {
+    boolean passed = meeting.startsAt().day().isBefore(clock.today());
+    if (passed && hasDecidedAnything(meeting)) {
+      return "not reached, so booked again " + book();
+    }
+    sendLatePapers(meeting);
+    if (passed) {
       execute(meeting, new ScheduleCommand.RescheduleMeeting(new AtInstant(clock.instant())));
     }
     clock.advanceTo(meeting.startsAt().start());
@@ -192,6 +196,16 @@ record MeetingWork(Visit visit) {
                       new AgendaCommand.DecideItem(
                           item.item(), option, answers, cast, Optional.empty())));
         });
+  }
+
+  private boolean hasDecidedAnything(CaseView.MeetingLink meeting) {
+    return meetings()
+        .view(visit.world().manager(), meeting.body(), meeting.meeting())
+        .orElseThrow()
+        .status()
+        .items()
+        .stream()
+        .anyMatch(item -> item.concluded().isPresent());
   }
 
   /** Everyone votes for the outcome: each person once, and no more in a seat than it has places. */
