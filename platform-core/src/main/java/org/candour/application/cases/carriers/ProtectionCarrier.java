@@ -1,17 +1,17 @@
 package org.candour.application.cases.carriers;
 
+import java.time.Instant;
 import java.util.List;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.records.copies.SentReportProtector;
 import org.candour.domain.journal.ContactEvent;
-import org.candour.domain.journal.CorrectionEvent;
-import org.candour.domain.journal.FamilyEvent;
-import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.cases.CaseLinks;
+import org.candour.engine.family.Family;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.WarnedAddresses;
@@ -19,14 +19,6 @@ import org.candour.engine.validation.Journal;
 
 /** Copies marks, hidden addresses and restricted sentences and files between related cases. */
 public record ProtectionCarrier(ReferralSource in) {
-  /** The events that can hold an address or a warning. */
-  private static final List<Class<?>> ABOUT_PEOPLE =
-      List.of(
-          ReviewEvent.FactsRecorded.class,
-          FamilyEvent.class,
-          ContactEvent.ContactDetailsRecorded.class,
-          FurtherReferralEvent.class,
-          CorrectionEvent.class);
 
   /** Follows a change to a case, and returns whether that added entries to it. */
   public boolean follow(String caseId, Journal before, Journal after) {
@@ -34,9 +26,7 @@ public record ProtectionCarrier(ReferralSource in) {
     added |= new RestrictedFileCarrier(in).follow(caseId, before, after);
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     if (!CaseLinks.in(appended).isEmpty()
-        || appended.stream()
-            .map(JournalEntry::event)
-            .anyMatch(event -> ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event)))) {
+        || appended.stream().anyMatch(entry -> isAboutPeople(entry.event(), after))) {
       added |= new MarkCarrier(in).follow(caseId, before, after);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
       // It reads the case again, which most cases need not pay for.
@@ -45,6 +35,17 @@ public record ProtectionCarrier(ReferralSource in) {
       }
     }
     return added;
+  }
+
+  /**
+   * Whether an event can change a person's identity, address or warning. A yes or no can do so only
+   * for an unborn subject, whose due date it can replace.
+   */
+  private static boolean isAboutPeople(JournalEvent event, Journal journal) {
+    return RestrictionCarrier.mayChangePeople(event)
+        || event instanceof ContactEvent.ContactDetailsRecorded
+        || (event instanceof ReviewEvent.FactsRecorded
+            && Family.of(journal, Instant.MAX).subject().isUnborn());
   }
 
   /**

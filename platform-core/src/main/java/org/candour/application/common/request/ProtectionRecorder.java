@@ -83,7 +83,10 @@ public record ProtectionRecorder(Store.Tx tx, PartnershipData data) {
     Set<Whereabouts> addresses = new LinkedHashSet<>();
     // The new entries may change the source of a protection that was never recorded.
     for (Journal journal : List.of(before, after)) {
-      List<Whereabouts> unsafe = new WarnedAddresses(journal, data.history().meanings()).all();
+      List<Whereabouts> unsafe =
+          WarnedAddresses.mayHideAny(journal)
+              ? new WarnedAddresses(journal, data.history().meanings()).all()
+              : List.of();
       RestrictedContent restricted = RestrictedContent.in(withRecordOf(unsafe, journal));
       quotations.addAll(restricted.quotations());
       files.addAll(restricted.copiedFiles());
