@@ -278,10 +278,11 @@ public record CaseCommandHandler(CommandContext context) {
     List<JournalEntry> all = new ArrayList<>(accepted);
     all.set(0, accepted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
     DerivedCase after = derived.withReference(reference);
-    ByteString head =
-        writer.append(
+    JournalWriter.Appended stored =
+        writer.appendAndReturnStored(
             id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
-
+    ByteString head = stored.head();
+    context.data().cases().opened(id, stored);
     CaseRow row = writer.openCase(id, head, after, projection);
     if (matter.isPresent()) {
       context.repository(MatterRepository.class).mark(context.partnership(), id);

@@ -41,6 +41,11 @@ final class CaseJournalCache {
         .filter(known -> JournalWriter.tag(known.head()).equals(row.tag()));
   }
 
+  /** Adds a new case. If the transaction rolls back, its id is never asked for. */
+  void opened(JournalKey key, PartnershipData.StoredJournal sealed) {
+    kept.put(key, sealed);
+  }
+
   /**
    * Adds newly appended entries, saving the next reader a query. If the transaction rolls back, no
    * case row will match their hash and the journal is reloaded.

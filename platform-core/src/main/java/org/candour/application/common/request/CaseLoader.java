@@ -37,6 +37,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.validation.Journal;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +68,7 @@ public final class CaseLoader {
 
   /** Loads a case, caching it until it is written to. */
   public LoadedCase load(String caseId, Instant now) {
-    return cases.computeIfAbsent(
-        caseId,
-        id -> new LoadedCase(read(id, () -> cache.load(partnership, id, tx.journals())), now));
+    return cases.computeIfAbsent(caseId, id -> new LoadedCase(read(id), now));
   }
 
   /** Loads a case from its row, which is faster if the journal is in the shared cache. */
@@ -81,6 +80,16 @@ public final class CaseLoader {
   public CaseFile file(CaseRow row) {
     LoadedCase loaded = cases.get(row.id());
     return loaded == null ? read(row).caseFile() : loaded.caseFile();
+  }
+
+  /** The same, for a caller that has not read the case's row. */
+  public CaseFile file(String caseId) {
+    LoadedCase loaded = cases.get(caseId);
+    return loaded == null ? read(caseId).caseFile() : loaded.caseFile();
+  }
+
+  private AssessedCase read(String caseId) {
+    return read(caseId, () -> cache.load(partnership, caseId, tx.journals()));
   }
 
   private AssessedCase read(CaseRow row) {
@@ -136,6 +145,17 @@ public final class CaseLoader {
         new LoadedCase(assessments.get(key, inputs(stored.head(), values), journal::entries), now);
     cases.put(caseId, after);
     return Optional.of(after);
+  }
+
+  /** Adds a new case to the caches, so that the checks that follow need not read it back. */
+  public void opened(String caseId, JournalWriter.Appended stored) {
+    StoredJournal sealed =
+        new StoredJournal(
+            Journal.of(
+                JournalReader.withCommitments(JournalSubject.ofCase(caseId), stored.entries())),
+            stored.head());
+    cache.opened(new JournalKey(partnership, caseId), sealed);
+    files.put(caseId, shared(caseId, sealed, stored.values()));
   }
 
   /** Evicts all the partnership's cases, which also refer to its people and organisations. */

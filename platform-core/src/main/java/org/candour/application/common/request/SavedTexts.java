@@ -55,7 +55,7 @@ public final class SavedTexts {
 
   private static boolean isWithheld(Saved text, RequestContext request) {
     RestrictedContent content =
-        RestrictedContent.in(request.load(text.caseId()).caseFile().journal());
+        RestrictedContent.in(request.data().cases().file(text.caseId()).journal());
     List<String> fields = quoting(text, content).map(quoted -> quoted.answer().field()).toList();
     if (fields.isEmpty()) {
       return false;
