@@ -23,7 +23,7 @@ final class PackPapers {
   private static final int FILES = 10;
   private static final int WORD_FILES = 10;
   private static final int PARAGRAPHS_OF_A_WORD_FILE = 90;
-  private static final int PAGES_OF_A_FILE = 9;
+  private static final int PAGES_OF_A_FILE = 13;
   private static final int SCANS = 20;
   private static final int SCAN = 2_000_000;
 
