@@ -13,7 +13,10 @@ import org.jsoup.nodes.FormElement;
  * text has never been parsed. Loading the form is not measured.
  */
 final class PolicySaveWorkload implements Workload {
-  private static final int SAVES = 3;
+  /** One garbage collection costs about as much as a save, so a turn must span several. */
+  private static final int SAVES = 40;
+
+  private static final int WARM_UP_SAVES = 3;
   private static final String NAME = "Milton Keynes University Hospital";
 
   private final MeasuredBuild build;
@@ -36,8 +39,17 @@ final class PolicySaveWorkload implements Workload {
 
   @Override
   public MeasuredBuild.Sample turn(int connections) throws Exception {
+    return save(SAVES);
+  }
+
+  @Override
+  public void warmUp() throws Exception {
+    save(WARM_UP_SAVES);
+  }
+
+  private MeasuredBuild.Sample save(int times) throws Exception {
     MeasuredBuild.Sample total = save();
-    for (int i = 1; i < SAVES; i++) {
+    for (int i = 1; i < times; i++) {
       total = total.plus(save());
     }
     return total;

@@ -22,10 +22,9 @@ final class RequestComparison {
     this.current = current;
   }
 
-  /** One connection leaves a processor free for the JIT compiler. */
   void warmUp() throws Exception {
-    earlier.turn(1);
-    current.turn(1);
+    earlier.warmUp();
+    current.warmUp();
   }
 
   /** Alternates which build goes first, because the other may still be compiling. */

@@ -11,6 +11,11 @@ interface Workload {
    */
   MeasuredBuild.Sample turn(int connections) throws Exception;
 
+  /** One connection leaves a processor free for the JIT compiler. */
+  default void warmUp() throws Exception {
+    turn(1);
+  }
+
   @FunctionalInterface
   interface Factory {
     Workload on(MeasuredBuild build) throws Exception;
