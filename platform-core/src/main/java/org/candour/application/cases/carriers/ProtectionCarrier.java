@@ -12,6 +12,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.WarnedAddresses;
@@ -39,13 +40,13 @@ public record ProtectionCarrier(ReferralSource in) {
 
   /**
    * Whether an event can change a person's identity, address or warning. A yes or no can do so only
-   * for an unborn subject, whose due date it can replace.
+   * for an unborn child, whose due date it can replace.
    */
   private static boolean isAboutPeople(JournalEvent event, Journal journal) {
     return RestrictionCarrier.mayChangePeople(event)
         || event instanceof ContactEvent.ContactDetailsRecorded
         || (event instanceof ReviewEvent.FactsRecorded
-            && Family.of(journal, Instant.MAX).subject().isUnborn());
+            && Family.of(journal, Instant.MAX).members().stream().anyMatch(FamilyMember::isUnborn));
   }
 
   /**
