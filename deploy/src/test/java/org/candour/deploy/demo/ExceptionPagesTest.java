@@ -79,7 +79,7 @@ class ExceptionPagesTest {
     ReportKey annual = new ReportKey("annual-safeguarding-report", "2026-04");
     assertThat(fixture.casework.periodReports().paper(unit, annual).orElseThrow().toString())
         .contains("time limit missed (fewer than 5)")
-        .doesNotContain("MK-2026");
+        .doesNotContain("MK-2026", "from an earlier year");
 
     ProgressCommand notify =
         new ProgressCommand.DoStep(
@@ -108,6 +108,22 @@ class ExceptionPagesTest {
       assertThat(ExceptionsPage.of(comparison, List.of()).kinds())
           .extracting(ExceptionsPage.Kind::heading)
           .contains("Return late: 1");
+    }
+  }
+
+  @Test
+  void do_not_call_a_second_year_of_neglect_clean() {
+    try (ReportingFixture neglected = new ReportingFixture("mk-together")) {
+      TenantUser unit = user("mk-together", "grace-adeyemi");
+      neglected.advance(Duration.ofDays(500));
+      BoardOverviewService.Position today =
+          neglected.casework.boardOverview().today(unit).orElseThrow();
+      ReportKey annual = new ReportKey("annual-safeguarding-report", "2027-04");
+
+      assertThat(neglected.render(today.caller(), "board/overview.vm", BoardOverviewPage.of(today)))
+          .contains("had an earlier one still unresolved");
+      assertThat(neglected.casework.periodReports().paper(unit, annual).orElseThrow().toString())
+          .contains("time limit missed (0)", "from an earlier year was still unresolved");
     }
   }
 

@@ -25,7 +25,8 @@ final class StoredExceptionCounts {
 
   static List<Block> write(ExceptionCounts counts) {
     List<Block> blocks = new ArrayList<>();
-    blocks.add(new Block(TOTALS, "", List.of(row(counts.reviews(), counts.withException())), ""));
+    List<String> totals = row(counts.reviews(), counts.withException(), counts.withEarlier());
+    blocks.add(new Block(TOTALS, "", List.of(totals), ""));
     for (ExceptionCounts.OfKind kind : counts.kinds()) {
       List<List<String>> rows = new ArrayList<>(List.of(row(kind.measured(), kind.reviews())));
       kind.details().forEach((label, count) -> rows.add(row(label, count)));
@@ -47,6 +48,7 @@ final class StoredExceptionCounts {
     return new ExceptionCounts(
         number(totals, 0),
         number(totals, 1),
+        number(totals, 2),
         of(KIND, blocks).map(StoredExceptionCounts::kind).toList(),
         of(AGENCIES, blocks)
             .flatMap(block -> block.rows().stream())

@@ -25,11 +25,13 @@ import org.candour.engine.summary.ReviewSummary;
  *
  * @param reviews how many reviews were open at some time in the period, or had an exception in it
  * @param withException how many of them had one, apart from late returns
+ * @param withEarlier how many of them ended the period with an earlier one unresolved, again apart
+ *     from late returns
  * @param kinds every kind, in order
  * @param agencies those that owed a return, most late returns first
  */
 public record ExceptionCounts(
-    int reviews, int withException, List<OfKind> kinds, List<OfAgency> agencies) {
+    int reviews, int withException, int withEarlier, List<OfKind> kinds, List<OfAgency> agencies) {
 
   /** Stands in for exceptions, which reveal outcomes, while the reader is auditing blind. */
   public static final String HIDDEN_WHILE_BLIND =
@@ -96,6 +98,9 @@ public record ExceptionCounts(
         count(
             reviews,
             review -> arising(review, period).anyMatch(item -> item.kind() != Kind.RETURN_LATE)),
+        count(
+            reviews,
+            review -> carried(review, period).anyMatch(item -> item.kind() != Kind.RETURN_LATE)),
         Stream.of(Kind.values()).map(kind -> ofKind(kind, reviews, period)).toList(),
         agencies(figures.reviews(), period, framework));
   }
@@ -103,6 +108,13 @@ public record ExceptionCounts(
   /** Returns a review's exceptions that count in a period. */
   public static Stream<ExceptionItem> arising(ReviewSummary review, ReportPeriod period) {
     return review.exceptions().items().stream().filter(item -> period.contains(item.arose()));
+  }
+
+  /** Returns those that arose before a period, and were still owed when it ended. */
+  private static Stream<ExceptionItem> carried(ReviewSummary review, ReportPeriod period) {
+    return review.exceptions().items().stream()
+        .filter(item -> item.arose().isBefore(period.first()))
+        .filter(item -> item.settlement().stream().allMatch(on -> on.day().isAfter(period.last())));
   }
 
   private static boolean wasOpen(ReviewSummary review, ReportPeriod period) {
@@ -162,7 +174,10 @@ public record ExceptionCounts(
     return agencies.stream().mapToInt(OfAgency::returns).sum();
   }
 
-  /** Such as "8 of 19 reviews had an exception, apart from late returns". */
+  /**
+   * Such as "8 of 19 reviews had an exception, apart from late returns". An exception counts only
+   * when it arises, so earlier ones are added, or a second year of neglect would read as clean.
+   */
   public String headline() {
     if (reviews == 0) {
       return "No review was open";
@@ -170,10 +185,13 @@ public record ExceptionCounts(
     if (kinds.stream().noneMatch(OfKind::isMeasured)) {
       return "Exceptions were not measured";
     }
-    return withException
-        + " of "
-        + Plural.count(reviews, "review")
-        + " had an exception, apart from late returns";
+    String share = withException + " of " + Plural.count(reviews, "review");
+    return withEarlier == 0
+        ? share + " had an exception, apart from late returns"
+        : share
+            + " had a new exception, apart from late returns, and "
+            + withEarlier
+            + " had an earlier one still unresolved";
   }
 
   /** Such as "9 of 68 agency returns were late or never sent"; empty if there were no returns. */

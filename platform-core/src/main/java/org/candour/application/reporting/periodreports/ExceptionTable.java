@@ -37,6 +37,9 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
       table.line(sources, label, count);
       clauses.add(Sentence.uncapitalise(label) + " (" + Sentence.uncapitalise(count) + ")");
     }
+    if (counts.withEarlier() > 0) {
+      table.note("At least one exception from an earlier year was still unresolved.");
+    }
     if (counts.of(Kind.DEPARTURE).measured() < counts.reviews()) {
       table.note(
           "Only the first time limit is measured for imported reviews and waiting referrals.");

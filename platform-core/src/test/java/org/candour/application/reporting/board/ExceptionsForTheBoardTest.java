@@ -39,14 +39,17 @@ class ExceptionsForTheBoardTest {
   private static final LocalDate TODAY = LondonTime.dayOf(TestStore.NOW);
 
   private static ExceptionItem settled(Detail detail, LocalDate day) {
+    return item(detail, day, Optional.of(new ExceptionItem.Settlement(day, day, "")));
+  }
+
+  private static ExceptionItem owed(Detail detail, LocalDate day) {
+    return item(detail, day, Optional.empty());
+  }
+
+  private static ExceptionItem item(
+      Detail detail, LocalDate day, Optional<ExceptionItem.Settlement> settlement) {
     return new ExceptionItem(
-        detail,
-        "",
-        "",
-        new OwedTask.Party("agency:police", ""),
-        day,
-        Optional.empty(),
-        Optional.of(new ExceptionItem.Settlement(day, day, "")));
+        detail, "", "", new OwedTask.Party("agency:police", ""), day, Optional.empty(), settlement);
   }
 
   private static ReviewSummary review(String id, String reference, ReviewSummary.Kind kind) {
@@ -179,6 +182,24 @@ class ExceptionsForTheBoardTest {
     assertThat(rows.apply(conflicted))
         .extracting(ExceptionList.Row::reference)
         .containsExactly("OTHER");
+  }
+
+  @Test
+  void the_headline_adds_earlier_exceptions_only_while_they_are_unresolved(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    LocalDate earlier = TODAY.minusYears(1);
+    store(db, "NEW", owed(Detail.PANEL_DISAGREED, earlier.plusDays(1)));
+    store(db, "SETTLED", settled(Detail.PANEL_DISAGREED, earlier));
+    store(db, "RETURN", owed(Detail.RETURN_NOT_SENT, earlier));
+    assertThat(read(panel, ExceptionsForTheBoardTest::counts).headline())
+        .isEqualTo("1 of 3 reviews had an exception, apart from late returns");
+
+    store(db, "NEGLECTED", owed(Detail.PANEL_DISAGREED, earlier));
+
+    assertThat(read(panel, ExceptionsForTheBoardTest::counts).headline())
+        .isEqualTo(
+            "1 of 4 reviews had a new exception, apart from late returns, and 1 had an earlier one"
+                + " still unresolved");
   }
 
   @Test
