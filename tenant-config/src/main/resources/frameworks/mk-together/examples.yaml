@@ -125,6 +125,23 @@ examples:
     when: { decide: recommendation, option: dhr, present: [director-adults, icb-chief-nurse, detective-inspector], answers: { care-leaver: yes } }
     then: { steps: { care-death-notice: open } }
 
+  child-killed-at-home:
+    name: The victim of a domestic homicide was 16, so the council must also notify the serious incident
+    rules: [MK-F-01, MK-H-02, MK-H-04]
+    review: domestic-homicide-rapid-review
+    facts: { born: 2010-01-01, died: yes, died-on: 2026-02-26, domestic-death: yes, dhr-route: police-notice }
+    given: [{ at: 2026-03-02, by: tvp, refer: domestic-homicide-rapid-review }]
+    rows:
+      - when: { do: begin, answers: { subject: child, abuse: suspected, place: our-area, council-aware: 2026-02-27 10:00 } }
+        then: { steps: { serious-incident-notification: open }, due: { MK-H-02: 2026-03-06 } }
+      - name: Starting without what the notification depends on is flagged
+        when: { do: begin, without: [subject, abuse, place] }
+        then: { marked: { note: [MK-H-04] } }
+      - name: None of this is asked about an adult
+        facts: { born: 2008-02-26 }
+        when: { do: begin, without: [subject, abuse, place] }
+        then: { steps: { begin: met } }
+
   no-local-actions:
     name: Another area's review may need no local actions
     rules: [SP-G-01]

@@ -11,6 +11,7 @@ changes: >-
   Eighth version.
   Reporting progress every three months is now a target, so it is never late.
   A learning exercise's returns are no longer needed once its effect on practice has been tested.
+  If the victim of a domestic homicide was a child, day 1 asks whether it was also a serious incident.
   Page 1 of the report says whether there was abuse or neglect, and whether a national review is needed.
   Good practice has its own section in the report, after the analysis.
   The reasons for the panel's recommendation also say why there is no further learning, which is no longer a separate question.
@@ -2272,7 +2273,13 @@ reviews:
         also carries: [MK-K-02, MK-K-03]
         tells: [lcrp, safeguarding-scrutineer, chair of review-group, csp-chair]
         notice says: A rapid review has started.
-        asks: { other-threshold-disputed: {} }
+        asks:
+          other-threshold-disputed: {}
+          # A child's death may also be a serious incident, whose notification depends on these.
+          subject: { when: { any of: [{ fact: subject, is: [child, both] }, { born: born, on: died-on, under age: 18, words: The person was a child }], if not known: no }, rule: MK-H-04 }
+          abuse: { when: { any of: [{ fact: subject, is: [child, both] }, { born: born, on: died-on, under age: 18, words: The person was a child }], if not known: no }, rule: MK-H-04 }
+          place: { when: { any of: [{ fact: subject, is: [child, both] }, { born: born, on: died-on, under age: 18, words: The person was a child }], if not known: no }, rule: MK-H-04 }
+          council-aware: { when: { any of: [{ fact: subject, is: [child, both] }, { born: born, on: died-on, under age: 18, words: The person was a child }], if not known: no } }
         limits: [{ rule: MK-H-03, by: day 1, of: referral }]
       agency-information:
         duty: Agency information returned

@@ -171,6 +171,15 @@ examples:
     when: { at: 2026-09-07 10:00, by: police-force, refer: domestic-abuse-review }
     then: { tests: { NA-D-01: yes }, due: { NA-D-07: 2026-10-07 }, steps: { scoping: open, decision: waits } }
 
+  child-killed-at-home:
+    name: The domestic abuse related death of a 17-year-old comes with a warning that it is also a child's case
+    rules: [NA-C-01]
+    review: domestic-abuse-review
+    facts: { born: 2008-09-04, incident-on: 2026-09-03, died: yes, close-person: yes }
+    rows:
+      - { when: { at: 2026-09-07, by: police-force, refer: domestic-abuse-review }, then: { marked: { note: [NA-C-01] } } }
+      - { name: An 18-year-old's has no warning, facts: { born: 2008-09-03 }, when: { at: 2026-09-07, by: police-force, refer: domestic-abuse-review } }
+
   partnership-answers-the-criteria:
     name: The community safety partnership's answer to the criteria counts, not the referrer's
     rules: [NA-D-01]

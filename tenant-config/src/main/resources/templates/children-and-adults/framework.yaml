@@ -1015,6 +1015,10 @@ reviews:
       level: warn
       assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
       facts: [person-name, born, incident-on, died, close-person]
+      warnings:
+        - when: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: no }
+          advice: The person was a child, so our local authority may also have to notify the national Panel. This type of review has no task for that notification. Refer the case for a rapid review too.
+          rule: NA-C-01
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
