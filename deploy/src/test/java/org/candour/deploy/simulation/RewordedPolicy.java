@@ -15,6 +15,7 @@ import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 
 /**
  * A policy whose ids, names and captions mean nothing, and whose independent steps are shuffled.
@@ -161,7 +162,7 @@ final class RewordedPolicy {
       while (!left.isEmpty()) {
         String next =
             left.stream()
-                .filter(step -> left.stream().noneMatch(other -> type.precedes(other, step)))
+                .filter(step -> left.stream().noneMatch(other -> staysBefore(type, other, step)))
                 .findFirst()
                 .orElseThrow();
         left.remove(next);
@@ -169,6 +170,22 @@ final class RewordedPolicy {
       }
     }
     return new ObjectMapper().valueToTree(reworded(shuffled, "")).toPrettyString();
+  }
+
+  /**
+   * Without {@code measured by}, the first decision of a group says whose members stand in for an
+   * agency's contact. Stored access relies on that, so it stays first.
+   */
+  private static boolean staysBefore(ReviewType type, String earlier, String later) {
+    List<String> decisions =
+        type.steps().stream()
+            .filter(step -> step instanceof Step.Decision && step.owner().bodyId().isPresent())
+            .map(Step::id)
+            .toList();
+    return type.precedes(earlier, later)
+        || (type.measuredBy().isEmpty()
+            && decisions.indexOf(earlier) == 0
+            && decisions.indexOf(later) > 0);
   }
 
   private Object reworded(PolicyNode node, String key) {
