@@ -16,7 +16,7 @@ import org.candour.engine.validation.KnownEntry;
  * show only the work that counts now, so going back would otherwise clear the lateness.
  *
  * @param entries all of the review's entries, including those of reopened steps
- * @param changes its deferrals and send-backs, and the entry that replaced it
+ * @param changes its deferrals and send-backs, and the entry that replaced it or screened it out
  * @param before the review just before an entry, with later corrections
  */
 public record LateWorkReader(

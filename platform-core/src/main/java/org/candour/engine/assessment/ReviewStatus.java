@@ -40,7 +40,7 @@ import org.candour.domain.time.EventTime;
  * @param withoutReport the steps that were recorded as signing off or publishing a report that is
  *     missing
  * @param former how it stood before it last moved to another version or was sent back from outside
- * @param lateWork the deadlines that it missed in work that was then reopened or replaced
+ * @param lateWork the deadlines that it missed in work that was then reopened or given up
  * @param heldOpenBy the gap in its policy that its outcome has reached, so that it cannot end
  * @param owesActionsSince when it adopted a recommendation that still needs an action or a reason,
  *     if no step is left to ask for one

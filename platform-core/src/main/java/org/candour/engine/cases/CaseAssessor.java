@@ -52,6 +52,7 @@ import org.candour.engine.assessment.VersionMove;
 import org.candour.engine.casemigration.PreMigrationView;
 import org.candour.engine.documents.MissingReport;
 import org.candour.engine.progress.DecidedOpening;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
@@ -335,6 +336,9 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     List<KnownEntry> changes = new ArrayList<>(Reopening.all(type, review).toList());
     upstreamReopenings(index, review).forEach(changes::add);
     replacement.ifPresent(changes::add);
+    FirstLimit.screenings(type, steps)
+        .flatMap(step -> step.sequence().flatMap(index.journal()::find).stream())
+        .forEach(changes::add);
     Map<Long, Optional<ReviewStatus>> earlier = new HashMap<>();
     return new LateWorkReader(
             review,

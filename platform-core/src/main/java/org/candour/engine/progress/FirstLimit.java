@@ -96,7 +96,42 @@ public record FirstLimit(
   public static Optional<FirstLimit> of(ReviewStatus review) {
     return review
         .settledEarlier(was -> underOwnVersion(was).filter(limit -> limit.met().isPresent()))
-        .or(() -> underOwnVersion(review));
+        .or(() -> underOwnVersion(review))
+        .or(() -> missedBeforeScreening(review));
+  }
+
+  /**
+   * Returns the steps whose outcomes may have screened a referral out. There are none while any
+   * step under its limit is still required, or has been done.
+   */
+  public static Stream<StepStatus> screenings(ReviewType type, List<StepStatus> steps) {
+    List<String> measured = stepsOf(type).stream().map(Step::id).toList();
+    boolean screenedOut =
+        !measured.isEmpty()
+            && steps.stream()
+                .filter(status -> measured.contains(status.step().id()))
+                .allMatch(status -> status.state() == StepStatus.State.NOT_ASKED);
+    if (!screenedOut) {
+      return Stream.empty();
+    }
+    return steps.stream()
+        .filter(status -> status.state() == StepStatus.State.MET && status.outcome().isPresent())
+        .filter(
+            status ->
+                status.step().mayClose()
+                    || measured.stream().anyMatch(id -> type.precedes(status.step().id(), id)));
+  }
+
+  /** A referral that is screened out has no limit, unless it had already missed it. */
+  private static Optional<FirstLimit> missedBeforeScreening(ReviewStatus review) {
+    if (screenings(review.type(), review.steps()).findAny().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> measured = stepsOf(review.type()).stream().map(Step::id).toList();
+    return longest(
+        review,
+        review.lateWork().stream().filter(due -> measured.contains(due.step())),
+        Optional.empty());
   }
 
   private static Optional<FirstLimit> underOwnVersion(ReviewStatus review) {
@@ -115,8 +150,12 @@ public record FirstLimit(
                 .map(EventTime::day)
                 .max(Comparator.naturalOrder())
             : Optional.empty();
-    return steps.stream()
-        .flatMap(FirstLimit::binding)
+    return longest(review, steps.stream().flatMap(FirstLimit::binding), met);
+  }
+
+  private static Optional<FirstLimit> longest(
+      ReviewStatus review, Stream<StepDeadline> deadlines, Optional<LocalDate> met) {
+    return deadlines
         .flatMap(
             due ->
                 due

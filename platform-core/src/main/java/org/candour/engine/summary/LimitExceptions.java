@@ -30,6 +30,7 @@ import org.candour.engine.summary.ExceptionItem.Detail;
 import org.candour.engine.summary.ExceptionItem.Kind;
 import org.candour.engine.summary.ExceptionItem.Settlement;
 import org.candour.engine.summary.ExceptionItem.Timing;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the time limits that a review missed or had extended. Only its first time limit and binding
@@ -255,7 +256,7 @@ final class LimitExceptions {
                         done.filter(limit.due()::isBefore)
                             .flatMap(day -> due.lateAt(new OnDate(day)))),
                     summary.limitMissedOn(LocalDate.MAX),
-                    done.map(day -> doneOn(day, steps)).or(this::ending)));
+                    done.map(day -> doneOn(day, steps)).or(this::screening).or(this::ending)));
   }
 
   private Stream<Counted> national(ReviewStatus pathway) {
@@ -314,6 +315,14 @@ final class LimitExceptions {
             ReviewJournalIndex.completedBy(entry.event())
                 .filter(key -> steps.contains(key.step()))
                 .isPresent());
+  }
+
+  /** Nothing is owed under the first limit once the referral is screened out. */
+  private Optional<Settlement> screening() {
+    return FirstLimit.screenings(work.review().type(), work.review().steps())
+        .flatMap(step -> step.sequence().flatMap(work.journal()::find).stream())
+        .max(Comparator.comparing(KnownEntry::sequence))
+        .map(Settlement::by);
   }
 
   private Optional<Settlement> ending() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,6 +216,38 @@ class ExceptionsTest {
 
     assertThat(words())
         .containsExactly("Time limit missed | Notify | Manager | Not done | Due 9 March 2026");
+  }
+
+  @ParameterizedTest(name = "it is screened out on {0}, by an answer with {1}")
+  @CsvSource({
+    "2026-03-30, 'closes: no', 0",
+    "2026-03-31, 'closes: no', 1",
+    "2026-03-30, 'closes: yes', 0",
+    "2026-03-31, 'closes: yes', 1"
+  })
+  void a_first_limit_stays_missed_if_the_referral_is_screened_out_after_it(
+      String day, String effect, int missed) {
+    String screening =
+        "screen: { decision: Screening, who: manager, rule: NS-01, if they disagree: not set,"
+            + " options: { in: In, out: { name: Out, %s } } }".formatted(effect);
+    String policy =
+        POLICY
+            .replace(
+                "    steps:\n", "    measured by: [decide]\n    steps:\n      " + screening + "\n")
+            .replace(
+                "decision: What next\n", "decision: What next\n        after: [{ screen: in }]\n");
+    CaseDriver screened =
+        CaseDriver.of(PolicyFixtures.parse(policy))
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+    screened.does(screened.done("notify"), screened.done("file")).on(day);
+
+    screened.does(screened.decides("screen", "out", Map.of()));
+
+    assertThat(firstLimit(screened.on("2026-06-01")))
+        .isEqualTo(Collections.nCopies(2 * missed, "What next: Not done"));
+    assertThat(summary(screened).limitMissedOn(LocalDate.MAX).stream()).hasSize(missed);
   }
 
   @Test
