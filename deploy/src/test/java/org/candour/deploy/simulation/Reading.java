@@ -142,7 +142,9 @@ record Reading(
     if (!review.limitMet.isAfter(end())) {
       return "Done late";
     }
-    return review.closed.isAfter(end()) ? "Overdue, not yet done" : "Closed while overdue";
+    return review.closed.isAfter(end()) && review.screenedOut.isAfter(end())
+        ? "Overdue, not yet done"
+        : "Closed while overdue";
   }
 
   Stream<DelayKind> delays() {

@@ -63,7 +63,8 @@ record ReviewLogChecks(Reading reading) {
     if (!review.limitMet.equals(TalliedReview.NEVER)) {
       return review.limitMet.isAfter(review.limit) ? "Missed" : "Met";
     }
-    if (!review.closed.equals(TalliedReview.NEVER)) {
+    if (!review.closed.equals(TalliedReview.NEVER)
+        || !review.screenedOut.equals(TalliedReview.NEVER)) {
       return review.closed.isAfter(review.limit) ? "Missed" : "Not measured";
     }
     return (today.isAfter(review.limit) ? "Overdue: was due " : "Due ")

@@ -40,6 +40,7 @@ final class TalliedReview {
   LocalDate decided = NEVER;
   LocalDate limit = NEVER;
   LocalDate limitMet = NEVER;
+  LocalDate screenedOut = NEVER;
   LocalDate signedOff = NEVER;
   LocalDate published = NEVER;
   LocalDate closed = NEVER;
@@ -81,6 +82,7 @@ final class TalliedReview {
 
   void limitedBy(Optional<FirstLimit> first) {
     limit = first.map(FirstLimit::due).orElse(NEVER);
+    screenedOut = first.flatMap(FirstLimit::screenedOut).orElse(NEVER);
     limitLength = first.map(FirstLimit::lengthText).orElse("None");
   }
 
@@ -117,7 +119,7 @@ final class TalliedReview {
   }
 
   boolean isOverdueOn(LocalDate day) {
-    return limit.isBefore(day) && limitMet.isAfter(day);
+    return limit.isBefore(day) && limitMet.isAfter(day) && screenedOut.isAfter(day);
   }
 
   boolean isWithdrawn() {

@@ -25,9 +25,21 @@ import org.candour.engine.assessment.StepStatus;
  *
  * @param length the number of units allowed, including any extension
  * @param met when the last step under the limit was completed; empty until then
+ * @param screenedOut when the referral was screened out, having missed the limit
  */
 public record FirstLimit(
-    LocalDate start, LocalDate due, StatutoryClock.Unit unit, int length, Optional<Met> met) {
+    LocalDate start,
+    LocalDate due,
+    StatutoryClock.Unit unit,
+    int length,
+    Optional<Met> met,
+    Optional<LocalDate> screenedOut) {
+
+  /** Creates the limit of a referral that has not been screened out. */
+  public FirstLimit(
+      LocalDate start, LocalDate due, StatutoryClock.Unit unit, int length, Optional<Met> met) {
+    this(start, due, unit, length, met, Optional.empty());
+  }
 
   /**
    * When the limit was met.
@@ -42,8 +54,13 @@ public record FirstLimit(
   }
 
   /** Returns whether its due date had passed by a day without its being met. */
-  public boolean isOverdue(LocalDate day) {
+  public boolean isPassed(LocalDate day) {
     return met.isEmpty() && day.isAfter(due);
+  }
+
+  /** Returns whether it had passed by a day, and its work was still owed. */
+  public boolean isOverdue(LocalDate day) {
+    return isPassed(day) && screenedOut.map(day::isBefore).orElse(true);
   }
 
   /** Returns the number of units taken to meet it or, until it is met, taken by a day. */
@@ -62,7 +79,13 @@ public record FirstLimit(
 
   /** Returns the limit as it was at the end of a day. */
   public FirstLimit asAt(LocalDate day) {
-    return new FirstLimit(start, due, unit, length, met.filter(when -> !when.day().isAfter(day)));
+    return new FirstLimit(
+        start,
+        due,
+        unit,
+        length,
+        met.filter(when -> !when.day().isAfter(day)),
+        screenedOut.filter(when -> !when.isAfter(day)));
   }
 
   /** Such as "15 working days". */
@@ -124,14 +147,23 @@ public record FirstLimit(
 
   /** A referral that is screened out has no limit, unless it had already missed it. */
   private static Optional<FirstLimit> missedBeforeScreening(ReviewStatus review) {
-    if (screenings(review.type(), review.steps()).findAny().isEmpty()) {
+    Optional<LocalDate> screenedOut =
+        screenings(review.type(), review.steps())
+            .flatMap(step -> step.met().stream())
+            .map(EventTime::day)
+            .max(Comparator.naturalOrder());
+    if (screenedOut.isEmpty()) {
       return Optional.empty();
     }
     List<String> measured = stepsOf(review.type()).stream().map(Step::id).toList();
     return longest(
-        review,
-        review.lateWork().stream().filter(due -> measured.contains(due.step())),
-        Optional.empty());
+            review,
+            review.lateWork().stream().filter(due -> measured.contains(due.step())),
+            Optional.empty())
+        .map(
+            limit ->
+                new FirstLimit(
+                    limit.start, limit.due, limit.unit, limit.length, limit.met, screenedOut));
   }
 
   private static Optional<FirstLimit> underOwnVersion(ReviewStatus review) {

@@ -130,7 +130,7 @@ final class LimitExceptions {
                     OwedTask.Party.BUSINESS_UNIT,
                     day,
                     Optional.of(new Timing(limit.due(), limit.due(), done, Optional.empty())),
-                    done.or(summary::ended).map(Settlement::on)))
+                    done.or(summary::limitStoppedOn).map(Settlement::on)))
         .toList();
   }
 

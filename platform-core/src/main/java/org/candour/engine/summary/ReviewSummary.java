@@ -316,13 +316,18 @@ public record ReviewSummary(
         .map(FirstLimit.Met::day);
   }
 
+  /** Returns the day from which nothing more could be done under its first time limit. */
+  public Optional<LocalDate> limitStoppedOn() {
+    return limit.flatMap(FirstLimit::screenedOut).or(this::ended);
+  }
+
   /**
    * Returns when it missed its first time limit, if it had by a day. A limit is missed once, on the
    * day after it or on a later referral, however much later the work is done.
    */
   public Optional<LocalDate> limitMissedOn(LocalDate day) {
     return limit
-        .filter(first -> !first.onTime().orElse(true) || first.isOverdue(ended.orElse(day)))
+        .filter(first -> !first.onTime().orElse(true) || first.isPassed(ended.orElse(day)))
         .map(first -> first.due().isBefore(received) ? received : first.due().plusDays(1));
   }
 

@@ -248,6 +248,8 @@ class ExceptionsTest {
     assertThat(firstLimit(screened.on("2026-06-01")))
         .isEqualTo(Collections.nCopies(2 * missed, "What next: Not done"));
     assertThat(summary(screened).limitMissedOn(LocalDate.MAX).stream()).hasSize(missed);
+    assertThat(summary(screened).limit().stream())
+        .noneMatch(limit -> limit.isOverdue(LocalDate.parse(day)));
   }
 
   @Test

@@ -112,8 +112,8 @@ public record ReviewLog(
     }
 
     private String unmet(FirstLimit limit) {
-      if (!review.isRunning()) {
-        return review.ended().filter(limit::isOverdue).isPresent() ? "Missed" : "Not measured";
+      if (review.limitStoppedOn().isPresent()) {
+        return review.limitMissedOn(today).isPresent() ? "Missed" : "Not measured";
       }
       return (limit.isOverdue(today) ? "Overdue: was due " : "Due ")
           + LondonTime.format(limit.due());

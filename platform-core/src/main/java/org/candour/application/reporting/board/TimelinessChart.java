@@ -56,7 +56,7 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
             ? reader.forDisplay(row.review()).reference()
             : row.review().isWaiting() ? "A waiting referral" : "A review that you cannot open",
         limit.usedText(lastDay(row), calendar)
-            + (limit.met().isEmpty() && row.review().isRunning() ? " so far" : ""),
+            + (limit.met().isEmpty() && row.review().limitStoppedOn().isEmpty() ? " so far" : ""),
         limit.lengthText(),
         RESULTS.get(isLate(row) ? 1 : 0));
   }
@@ -70,7 +70,7 @@ record TimelinessChart(Figures figures, ReviewSummaries reader, WorkingCalendar 
   }
 
   private LocalDate lastDay(CountedRow row) {
-    return row.review().ended().orElse(figures.day());
+    return row.review().limitStoppedOn().orElse(figures.day());
   }
 
   private static boolean isLate(CountedRow row) {

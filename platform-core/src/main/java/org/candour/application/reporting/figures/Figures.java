@@ -181,9 +181,12 @@ public record Figures(
     groups.put(
         "Done late",
         only(review -> review.limit().flatMap(FirstLimit::met).isPresent()).rows(Measure.LATE));
-    groups.put("Overdue, not yet done", unmet.only(ReviewSummary::isRunning).rows(Measure.LATE));
     groups.put(
-        "Closed while overdue", unmet.only(review -> !review.isRunning()).rows(Measure.LATE));
+        "Overdue, not yet done",
+        unmet.only(review -> review.limitStoppedOn().isEmpty()).rows(Measure.LATE));
+    groups.put(
+        "Closed while overdue",
+        unmet.only(review -> review.limitStoppedOn().isPresent()).rows(Measure.LATE));
     return groups;
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.chart.Chart;
 import org.candour.domain.time.ReportPeriod;
@@ -68,6 +69,33 @@ class TimelinessChartTest {
     assertThat(later.headline()).startsWith("1 of 2 ");
     assertThat(later.rows())
         .contains(List.of("B", "20 working days so far", "15 working days", "Late"));
+  }
+
+  @Test
+  void a_late_referral_is_overdue_only_until_it_is_screened_out() {
+    LocalDate screened = DUE.plusDays(7);
+    FirstLimit limit =
+        new FirstLimit(
+            RECEIVED, DUE, Unit.WORKING_DAY, 15, Optional.empty(), Optional.of(screened));
+    ReviewSummary open =
+        RecordCopy.with(
+            review("B", Unit.WORKING_DAY, Optional.empty()), "limit", Optional.of(limit));
+    ReviewSummaries summaries =
+        new ReviewSummaries(
+            screened.plusDays(7), List.of(open), row -> ReviewSummaries.Access.OPEN);
+    Figures before =
+        Figures.of(Northshire.FIRST, summaries, ReportPeriod.yearTo(screened.minusDays(1)));
+    Figures after = Figures.of(Northshire.FIRST, summaries, ReportPeriod.yearTo(screened));
+
+    assertThat(new PolicyWords(before).overdue()).hasSize(1);
+    assertThat(before.timeliness().get("Overdue, not yet done")).hasSize(1);
+    assertThat(new PolicyWords(after).overdue()).isEmpty();
+    assertThat(after.timeliness().get("Closed while overdue")).hasSize(1);
+    assertThat(chart(summaries.day(), open).rows())
+        .containsExactly(List.of("B", "20 working days", "15 working days", "Late"));
+    assertThat(
+            new ReviewLog.Entry(open, "", "No", true, summaries.day(), after.period()).timeliness())
+        .isEqualTo("Missed");
   }
 
   @Test

@@ -1,6 +1,8 @@
 package org.candour.web.assurance.scrutiny;
 
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
@@ -72,16 +74,16 @@ public record ScrutinyReviewsPage(
                 .map(made -> made.label() + (made.doneOutside() ? ". " + Provenance.LABEL : ""))
                 .orElse("No decision")
             : "Not shown",
-        review
-            .limit()
-            .map(
-                limit ->
-                    timing(limit, review.isRunning() && limit.isOverdue(figures.figures().day())))
-            .orElse("Not measured"),
+        timing(review, figures.figures().day()),
         figures.blind() ? "Hidden" : CaseExceptions.of(review, caller.framework()).summary());
   }
 
-  private static String timing(FirstLimit limit, boolean overdue) {
+  /** Says how a review stood against its first time limit on a day. */
+  static String timing(ReviewSummary review, LocalDate day) {
+    return review.limit().flatMap(ScrutinyReviewsPage::taken).orElseGet(() -> unmet(review, day));
+  }
+
+  private static Optional<String> taken(FirstLimit limit) {
     return limit
         .met()
         .map(
@@ -89,7 +91,13 @@ public record ScrutinyReviewsPage(
                 (met.day().isAfter(limit.due()) ? "Late: " : "On time: ")
                     + met.used()
                     + " of "
-                    + limit.length())
-        .orElse(overdue ? "Overdue" : "Not measured");
+                    + limit.length());
+  }
+
+  private static String unmet(ReviewSummary review, LocalDate day) {
+    if (review.limitMissedOn(day).isEmpty()) {
+      return "Not measured";
+    }
+    return review.limitStoppedOn().isPresent() ? "Missed" : "Overdue";
   }
 }
