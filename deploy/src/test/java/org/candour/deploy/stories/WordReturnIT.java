@@ -34,10 +34,9 @@ class WordReturnIT extends AbstractUserStory {
     grace.presses("Save their return");
     grace.reads(
         "Sent by Tom Ferris", "Police.docx", "Three calls in two years.", "30 November 2025");
-    assertThat(
-            mailTo("tom-ferris", StorySetup.reference(aCase), "You do not need to send it again")
-                .text())
-        .doesNotContain("Larch", "Three calls");
+    // The receipt may share an email with a reminder, and is then only its heading.
+    String receipt = "We have received your return (" + StorySetup.reference(aCase) + ")";
+    assertThat(mailTo("tom-ferris", receipt).text()).doesNotContain("Larch", "Three calls");
 
     StoryUser tom = signsIn("Tom Ferris");
     tom.page().navigate(aCase + "/reviews/review-1/steps/agency-information/return");
