@@ -19,6 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.candour.deploy.browser.BrowserUser;
 import org.candour.deploy.browser.Chromium;
+import org.candour.deploy.launch.Polling;
 import org.candour.domain.time.LondonTime;
 
 /** A person in {@link RealPartsIT}, who works on a Stockport case in a browser of their own. */
@@ -79,6 +80,7 @@ record RealPartsUser(BrowserUser user) {
   void mustGiveCredentialsAgain() {
     page().navigate("/sign-in/go");
     user.assertShows("signed you out of Candour");
+    Polling.nextSecond(); // a token gives whole seconds, so one from this second counts as older
     AbstractKeycloakTest.press(page(), "Sign in again");
     enterCredentials(page());
     page().waitForURL("**/work");
