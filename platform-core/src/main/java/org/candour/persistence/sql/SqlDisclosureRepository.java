@@ -22,13 +22,19 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
   }
 
   @Override
-  public List<CaseRow> marked(PartnershipId partnership, String mark) {
-    return sql.query(
-        "select c.* from case_party q force index (case_party_party) straight_join review_case c"
-            + " force index (primary) on c.partnership = q.partnership and c.id = q.case_id"
-            + " where q.partnership = ? and q.party = ? order by q.case_id",
-        SqlCaseRepository::row,
-        List.of(partnership, mark));
+  public List<CaseRow> withAnyMark(PartnershipId partnership, List<String> marks) {
+    return sql
+        .query(
+            "select c.* from case_party q force index (case_party_party) straight_join review_case c"
+                + " force index (primary) on c.partnership = q.partnership and c.id = q.case_id"
+                + " where q.partnership = ? and q.party in ("
+                + Sql.placeholders(marks)
+                + ") order by q.party, q.case_id",
+            SqlCaseRepository::row,
+            List.of(partnership, marks))
+        .stream()
+        .distinct()
+        .toList();
   }
 
   @Override

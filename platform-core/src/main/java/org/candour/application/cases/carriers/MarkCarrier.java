@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.candour.application.common.journal.RollingUpgrade;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
@@ -27,6 +28,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.CasePeople;
@@ -63,7 +65,9 @@ record MarkCarrier(ReferralSource in) {
     boolean changed = !CaseLinks.in(after.subList(before.size(), after.size())).isEmpty();
     Map<String, Predicate<String>> newlySet = new HashMap<>();
     boolean added = false;
-    for (FamilyMember member : people(caseId, after)) {
+    List<FamilyMember> members = people(caseId, after);
+    Supplier<List<CaseRow>> warned = warnedCases(caseId, members, after);
+    for (FamilyMember member : members) {
       PersonMarks was = new PersonMarks(before, member.id());
       Person now = person(caseId, member, after);
       List<String> set =
@@ -76,27 +80,55 @@ record MarkCarrier(ReferralSource in) {
       newlySet.put(member.id(), isNew);
       if (!known.contains(member.identity()) || !set.isEmpty()) {
         changed = true;
-        added |= exchange(now, member, isNew);
+        added |= exchange(now, member, isNew, warned);
       }
     }
     // One new person can show that two cases are related, which affects everyone else in them.
-    return (changed && exchangeWithRelated(caseId, after, newlySet)) || added;
+    return (changed && exchangeWithRelated(caseId, after, members, newlySet, warned)) || added;
   }
 
   /** Catches up with a case, in which nothing counts as newly set. */
   void backfill(String caseId, Journal journal) {
-    for (FamilyMember member : people(caseId, journal)) {
-      exchange(person(caseId, member, journal), member, detail -> false);
+    List<FamilyMember> members = people(caseId, journal);
+    Supplier<List<CaseRow>> warned = warnedCases(caseId, members, journal);
+    for (FamilyMember member : members) {
+      exchange(person(caseId, member, journal), member, detail -> false, warned);
     }
-    exchangeWithRelated(caseId, journal, Map.of());
+    exchangeWithRelated(caseId, journal, members, Map.of(), warned);
+  }
+
+  /** Supplies the other cases with a warning. Only an original can change them between reads. */
+  private Supplier<List<CaseRow>> warnedCases(
+      String caseId, List<FamilyMember> members, Journal journal) {
+    Supplier<List<CaseRow>> read =
+        () ->
+            in
+                .tx()
+                .repository(DisclosureRepository.class)
+                .marked(in.partnership(), CaseAccessProjection.WARNED)
+                .stream()
+                .filter(row -> !row.id().equals(caseId))
+                .toList();
+    if (members.stream().anyMatch(member -> hasOriginal(new PersonMarks(journal, member.id())))) {
+      return read;
+    }
+    List<CaseRow> once = new LazyList<>(read);
+    return () -> once;
+  }
+
+  private static boolean hasOriginal(PersonMarks marks) {
+    return PersonMarks.DETAILS.stream().anyMatch(marks::spreads);
   }
 
   /** In cases that are known to be related, a name is enough unless the dates of birth differ. */
   private boolean exchangeWithRelated(
-      String caseId, Journal journal, Map<String, Predicate<String>> newlySet) {
-    List<FamilyMember> members = people(caseId, journal);
+      String caseId,
+      Journal journal,
+      List<FamilyMember> members,
+      Map<String, Predicate<String>> newlySet,
+      Supplier<List<CaseRow>> warnedCases) {
     boolean added = false;
-    for (CaseRow row : related(caseId, journal)) {
+    for (CaseRow row : related(caseId, journal, warnedCases)) {
       Journal theirs = in.data().cases().file(row).journal();
       for (FamilyMember same : people(row.id(), theirs)) {
         for (FamilyMember member : members) {
@@ -114,12 +146,10 @@ record MarkCarrier(ReferralSource in) {
   }
 
   /** Returns the related cases that share a name with this one, if either has had a warning. */
-  private List<CaseRow> related(String caseId, Journal journal) {
+  private List<CaseRow> related(
+      String caseId, Journal journal, Supplier<List<CaseRow>> warnedCases) {
     boolean warns = WarnedAddresses.everWarned(journal);
-    List<CaseRow> warned =
-        in.tx()
-            .repository(DisclosureRepository.class)
-            .marked(in.partnership(), CaseAccessProjection.WARNED);
+    List<CaseRow> warned = warns ? List.of() : warnedCases.get();
     if (!warns && warned.isEmpty()) {
       return List.of();
     }
@@ -133,17 +163,20 @@ record MarkCarrier(ReferralSource in) {
         .toList();
   }
 
-  private boolean exchange(Person here, FamilyMember member, Predicate<String> isNew) {
+  private boolean exchange(
+      Person here,
+      FamilyMember member,
+      Predicate<String> isNew,
+      Supplier<List<CaseRow>> warnedCases) {
     Optional<PartialDate> born = member.born().flatMap(Value::knownDay).filter(PartialDate::whole);
     if (born.isEmpty()) {
       return false;
     }
     // Someone without an original can only gain a copy, and few cases have any to give.
-    DisclosureRepository records = in.tx().repository(DisclosureRepository.class);
     List<CaseRow> cases =
-        PersonMarks.DETAILS.stream().anyMatch(here.marks()::spreads)
-            ? records.everyRecord(in.partnership())
-            : records.marked(in.partnership(), CaseAccessProjection.WARNED);
+        hasOriginal(here.marks())
+            ? in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership())
+            : warnedCases.get();
     List<CaseRow> others = cases.stream().filter(row -> !row.id().equals(here.caseId())).toList();
     CaseSubject identity = member.identity();
     boolean added = false;
@@ -160,7 +193,7 @@ record MarkCarrier(ReferralSource in) {
   }
 
   private boolean carry(Person from, Predicate<String> isNew, String caseId, FamilyMember to) {
-    if (PersonMarks.DETAILS.stream().noneMatch(from.marks()::spreads)) {
+    if (!hasOriginal(from.marks())) {
       return false;
     }
     Journal journal = copies().journalOf(caseId);

@@ -105,12 +105,15 @@ record RestrictionCarrier(ReferralSource in) {
 
   /** Returns the other cases in which an agency has ever restricted something. */
   List<CaseRow> restricting(String caseId) {
-    return marked(CaseAccessProjection.RESTRICTED, caseId);
+    return marked(List.of(CaseAccessProjection.RESTRICTED), caseId);
   }
 
-  private List<CaseRow> marked(String code, String caseId) {
-
-    return in.tx().repository(DisclosureRepository.class).marked(in.partnership(), code).stream()
+  private List<CaseRow> marked(List<String> codes, String caseId) {
+    return in
+        .tx()
+        .repository(DisclosureRepository.class)
+        .withAnyMark(in.partnership(), codes)
+        .stream()
         .filter(source -> !source.id().equals(caseId))
         .toList();
   }
@@ -130,10 +133,7 @@ record RestrictionCarrier(ReferralSource in) {
       return false;
     }
     List<CaseRow> sources =
-        Stream.concat(
-                restricting(caseId).stream(), marked(CaseAccessProjection.WARNED, caseId).stream())
-            .distinct()
-            .toList();
+        marked(List.of(CaseAccessProjection.RESTRICTED, CaseAccessProjection.WARNED), caseId);
     if (sources.isEmpty()) {
       return false;
     }

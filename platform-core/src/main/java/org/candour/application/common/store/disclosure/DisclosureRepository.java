@@ -25,7 +25,12 @@ public interface DisclosureRepository {
   List<CaseRow> everyRecord(PartnershipId partnership);
 
   /** Returns the cases with a mark of {@code CaseAccessProjection}, without checking access. */
-  List<CaseRow> marked(PartnershipId partnership, String mark);
+  default List<CaseRow> marked(PartnershipId partnership, String mark) {
+    return withAnyMark(partnership, List.of(mark));
+  }
+
+  /** Returns each case that has any of one or more marks, once. */
+  List<CaseRow> withAnyMark(PartnershipId partnership, List<String> marks);
 
   /** Returns the cases and matters that have changed since {@link #markProtected}, if ever. */
   List<CaseRow> possiblyUnprotected(PartnershipId partnership);
