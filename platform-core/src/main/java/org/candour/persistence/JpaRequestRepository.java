@@ -1,5 +1,7 @@
 package org.candour.persistence;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -21,6 +23,12 @@ import org.candour.persistence.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestRepository {
+  /**
+   * The ids of the access log rows that this node last wrote. It is only a hint that a row is worth
+   * looking for, because the database refusing a repeated key costs far more than a query.
+   */
+  private static final Cache<String, Boolean> LATELY_LOGGED =
+      Caffeine.newBuilder().executor(Runnable::run).maximumSize(5_000).build();
 
   @Override
   public Optional<StoredReply> reply(
@@ -67,7 +75,11 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
   @Override
   public void logReads(PartnershipId partnership, List<AccessLogRow> reads) {
     // A repeated key would have the rows inserted one by one.
-    Set<String> logged = reads.size() > 1 ? logged(partnership, reads) : Set.of();
+    boolean mayRepeat =
+        reads.size() > 1
+            || reads.stream()
+                .anyMatch(read -> LATELY_LOGGED.asMap().putIfAbsent(read.id(), true) != null);
+    Set<String> logged = mayRepeat ? logged(partnership, reads) : Set.of();
     sql.insertNewRows(
         "reading (partnership, id, person, read_at, operation, subject, part, capacity, refused)",
         reads.stream()

@@ -1,6 +1,8 @@
 package org.candour.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -63,6 +65,33 @@ class AccessLogTest {
         });
     assertEquals(List.of(next, once), page(db, subject, 1));
     assertEquals(2L, db.<Long>get(tx -> tx.requests().countReads(db.here(), subject)));
+  }
+
+  @Test
+  void looks_for_an_entry_that_it_has_just_stored_and_sends_no_insert(TestStore db) {
+    AccessLogRow read = TestStore.read(TestStore.id(), db.openCase(db.here()));
+    Runnable log = () -> db.run(tx -> tx.requests().logRead(db.here(), read));
+    assertEquals(1, StatementRecorder.during(log).size());
+    List<String> repeat = StatementRecorder.during(log);
+    assertEquals(1, repeat.size());
+    assertTrue(repeat.get(0).startsWith("select"), repeat.get(0));
+  }
+
+  @Test
+  void stores_an_entry_whose_first_attempt_was_rolled_back(TestStore db) {
+    String subject = db.openCase(db.here());
+    AccessLogRow read = TestStore.read(TestStore.id(), subject);
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            db.run(
+                tx -> {
+                  tx.requests().logRead(db.here(), read);
+                  throw new IllegalStateException("the page failed");
+                }));
+    assertEquals(List.of(), page(db, subject, 1));
+    db.run(tx -> tx.requests().logRead(db.here(), read));
+    assertEquals(List.of(read), page(db, subject, 1));
   }
 
   @Test
