@@ -1,17 +1,20 @@
 package org.candour.api.common.filter;
 
+import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import jakarta.ws.rs.DefaultValue;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.problem.Problems;
 import org.candour.application.cases.CaseService;
@@ -42,43 +45,41 @@ public abstract class AbstractResource {
   protected static final int SEVERAL_NARRATIVES = 256 * 1024;
 
   // The ids in the URL. Each is empty if the path has no such parameter.
-  @PathParam("partnership")
-  @DefaultValue("")
   protected String partnership = "";
-
-  @PathParam("reference")
-  @DefaultValue("")
   protected String reference = "";
-
-  @PathParam("review")
-  @DefaultValue("")
   protected String review = "";
-
-  @PathParam("step")
-  @DefaultValue("")
   protected String step = "";
-
-  @PathParam("agency")
-  @DefaultValue("")
   protected String agency = "";
-
-  @PathParam("body")
-  @DefaultValue("")
   protected String body = "";
-
-  @PathParam("meeting")
-  @DefaultValue("")
   protected String meeting = "";
 
   @Context
   @SuppressWarnings("NullAway.Init")
   private HttpHeaders headers;
 
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  private UriInfo address;
+
   @Inject private JsonWebToken token;
   @Inject protected PartnershipService partnershipService;
   @Inject protected CaseService caseService;
   @Inject private SandboxService sandboxes;
   @Inject private InstantSource serviceClock;
+
+  /** Not {@code @PathParam}: Jersey would look up a converter for each field on every request. */
+  @PostConstruct
+  void readPath() {
+    MultivaluedMap<String, String> path = address.getPathParameters();
+    UnaryOperator<String> id = name -> Objects.requireNonNullElse(path.getFirst(name), "");
+    partnership = id.apply("partnership");
+    reference = id.apply("reference");
+    review = id.apply("review");
+    step = id.apply("step");
+    agency = id.apply("agency");
+    body = id.apply("body");
+    meeting = id.apply("meeting");
+  }
 
   /**
    * Returns the authenticated user in the partnership or, in a sandbox, the person whom they play.
