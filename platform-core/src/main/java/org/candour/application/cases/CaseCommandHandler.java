@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.carriers.ConflictCarrier;
+import org.candour.application.cases.carriers.ProtectedCases;
 import org.candour.application.cases.carriers.ProtectionCarrier;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
@@ -268,12 +269,13 @@ public record CaseCommandHandler(CommandContext context) {
     CasePeople people =
         ReferralMatcher.people(CaseSubject.of(derived.assessment().facts()), derived.caseFile());
     List<SpreadingConflicts.Conflict> inherited = conflicts.inheritedBy(people);
+    ProtectedCases others = ProtectedCases.beforeOpening(ReferralSource.of(context.request()), id);
     Optional<MatterType> matter =
         derived.assessment().matter().flatMap(review -> review.type().matter());
     JournalWriter writer = context.writer();
     writer.begin(id);
     listener.onAppend(context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived));
-    CaseProjection projection = JournalWriter.project(derived);
+    CaseProjection projection = writer.prepareCase(id, derived);
     String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
     List<JournalEntry> all = new ArrayList<>(accepted);
     all.set(0, accepted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
@@ -288,7 +290,7 @@ public record CaseCommandHandler(CommandContext context) {
       context.repository(MatterRepository.class).mark(context.partnership(), id);
     }
     boolean conflicted = conflicts.afterOpening(id, people, inherited);
-    return protectionCarrier().follow(id, Journal.of(List.of()), Journal.of(all)) || conflicted
+    return protectionCarrier().afterOpening(id, Journal.of(all), others) || conflicted
         ? reloaded(row)
         : new UpdatedCase(row, all, after.assessment(), head);
   }

@@ -42,6 +42,11 @@ record CaseProjectionWriter(Sql sql) {
     return " + if(derived = " + WRITTEN_WHOLE + " and " + digest + " = ?, 0, " + bit + ")";
   }
 
+  void insertWork(PartnershipId partnership, String caseId, CaseProjection projection) {
+    new SqlDueDateRepository(sql).add(partnership, caseId, projection.due());
+    new SqlTaskRepository(sql).upsert(partnership, caseId, projection.progress().tasks());
+  }
+
   void insert(PartnershipId partnership, CaseRow row, CaseProjection projection) {
     ProjectionDigests digests = ProjectionDigests.of(partnership, row.id(), projection);
     sql.update(
@@ -69,9 +74,7 @@ record CaseProjectionWriter(Sql sql) {
         ProjectionJson.write(projection.listing()),
         projection.listing().expires().map(SqlTimestamps::forComparison));
     new SqlCasePartyRepository(sql).add(partnership, row.id(), projection.access());
-    new SqlDueDateRepository(sql).add(partnership, row.id(), projection.due());
     new SqlProgressRepository(sql).upsert(partnership, row, projection.progress().reviews());
-    new SqlTaskRepository(sql).upsert(partnership, row.id(), projection.progress().tasks());
   }
 
   void update(PartnershipId partnership, CaseRow row, CaseProjection projection) {

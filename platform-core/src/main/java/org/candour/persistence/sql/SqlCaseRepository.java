@@ -42,6 +42,12 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
+  public void prepare(PartnershipId partnership, String id, CaseProjection projection) {
+    journals.begin(partnership, id, "case");
+    new CaseProjectionWriter(sql).insertWork(partnership, id, projection);
+  }
+
+  @Override
   public void open(PartnershipId partnership, CaseRow row, CaseProjection projection) {
     journals.begin(partnership, row.id(), "case");
     new CaseProjectionWriter(sql).insert(partnership, row, projection);

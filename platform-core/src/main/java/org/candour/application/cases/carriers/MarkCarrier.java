@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.candour.application.common.journal.RollingUpgrade;
+import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.CaseAccessProjection;
@@ -27,8 +28,8 @@ import org.candour.domain.journal.ProtectionEvent.Ground;
 import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.LazyList;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.CasePeople;
@@ -60,13 +61,13 @@ record MarkCarrier(ReferralSource in) {
   }
 
   /** Follows a change to a case, and returns whether that added entries to it. */
-  boolean follow(String caseId, Journal before, Journal after) {
+  boolean follow(String caseId, Journal before, Journal after, ProtectedCases others) {
     List<CaseSubject> known = people(caseId, before).stream().map(FamilyMember::identity).toList();
     boolean changed = !CaseLinks.in(after.subList(before.size(), after.size())).isEmpty();
     Map<String, Predicate<String>> newlySet = new HashMap<>();
     boolean added = false;
     List<FamilyMember> members = people(caseId, after);
-    Supplier<List<CaseRow>> warned = warnedCases(caseId, members, after);
+    Supplier<List<CaseRow>> warned = warnedCases(caseId, members, after, others);
     for (FamilyMember member : members) {
       PersonMarks was = new PersonMarks(before, member.id());
       Person now = person(caseId, member, after);
@@ -90,7 +91,8 @@ record MarkCarrier(ReferralSource in) {
   /** Catches up with a case, in which nothing counts as newly set. */
   void backfill(String caseId, Journal journal) {
     List<FamilyMember> members = people(caseId, journal);
-    Supplier<List<CaseRow>> warned = warnedCases(caseId, members, journal);
+    Supplier<List<CaseRow>> warned =
+        warnedCases(caseId, members, journal, ProtectedCases.whenNeeded(in, caseId));
     for (FamilyMember member : members) {
       exchange(person(caseId, member, journal), member, detail -> false, warned);
     }
@@ -99,21 +101,10 @@ record MarkCarrier(ReferralSource in) {
 
   /** Supplies the other cases with a warning. Only an original can change them between reads. */
   private Supplier<List<CaseRow>> warnedCases(
-      String caseId, List<FamilyMember> members, Journal journal) {
-    Supplier<List<CaseRow>> read =
-        () ->
-            in
-                .tx()
-                .repository(DisclosureRepository.class)
-                .marked(in.partnership(), CaseAccessProjection.WARNED)
-                .stream()
-                .filter(row -> !row.id().equals(caseId))
-                .toList();
-    if (members.stream().anyMatch(member -> hasOriginal(new PersonMarks(journal, member.id())))) {
-      return read;
-    }
-    List<CaseRow> once = new LazyList<>(read);
-    return () -> once;
+      String caseId, List<FamilyMember> members, Journal journal, ProtectedCases others) {
+    return members.stream().anyMatch(member -> hasOriginal(new PersonMarks(journal, member.id())))
+        ? () -> ProtectedCases.marked(in, caseId, CaseAccessProjection.WARNED)
+        : others::warned;
   }
 
   private static boolean hasOriginal(PersonMarks marks) {
@@ -154,10 +145,14 @@ record MarkCarrier(ReferralSource in) {
       return List.of();
     }
     ConflictCarrier cases = new ConflictCarrier(in);
-    CaseRow here = cases.row(caseId);
-    CasePeople people = cases.peopleIn(here);
+    CaseFile caseFile = in.data().asCaseFile(caseId, journal);
+    CasePeople people = ReferralMatcher.people(CaseSubject.of(facts(caseFile)), caseFile);
     List<CaseRow> candidates =
         warns ? cases.sharingPartOfName(people) : cases.sharingPartOfName(people, warned);
+    if (candidates.isEmpty()) {
+      return List.of();
+    }
+    CaseRow here = cases.row(caseId);
     return candidates.stream()
         .filter(row -> new RestrictionCarrier(in).relation(row, here).isPresent())
         .toList();
@@ -269,10 +264,14 @@ record MarkCarrier(ReferralSource in) {
   }
 
   private List<FamilyMember> people(String caseId, Journal journal) {
-    Facts facts = new CaseJournalIndex(Instant.MAX, in.data().asCaseFile(caseId, journal)).facts();
+    Facts facts = facts(in.data().asCaseFile(caseId, journal));
     Framework framework =
         new ServiceEntries(in.partnership(), in.tx(), in.data(), in.now()).framework();
     return Family.of(journal, Instant.MAX).withFacts(facts, framework).members();
+  }
+
+  private static Facts facts(CaseFile caseFile) {
+    return new CaseJournalIndex(Instant.MAX, caseFile).facts();
   }
 
   /** Searching by date is far quicker than by name, and the two must have the same date anyway. */

@@ -23,12 +23,21 @@ public record ProtectionCarrier(ReferralSource in) {
 
   /** Follows a change to a case, and returns whether that added entries to it. */
   public boolean follow(String caseId, Journal before, Journal after) {
-    boolean added = new RestrictionCarrier(in).follow(caseId, before, after);
+    return follow(caseId, before, after, ProtectedCases.whenNeeded(in, caseId));
+  }
+
+  /** The same for a case that has just been opened. */
+  public boolean afterOpening(String caseId, Journal journal, ProtectedCases others) {
+    return follow(caseId, Journal.of(List.of()), journal, others);
+  }
+
+  private boolean follow(String caseId, Journal before, Journal after, ProtectedCases others) {
+    boolean added = new RestrictionCarrier(in).follow(caseId, before, after, others);
     added |= new RestrictedFileCarrier(in).follow(caseId, before, after);
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     if (!CaseLinks.in(appended).isEmpty()
         || appended.stream().anyMatch(entry -> isAboutPeople(entry.event(), after))) {
-      added |= new MarkCarrier(in).follow(caseId, before, after);
+      added |= new MarkCarrier(in).follow(caseId, before, after, others);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
       // It reads the case again, which most cases need not pay for.
       if (!ProtectionHistory.of(after).copies().isEmpty()) {

@@ -15,7 +15,6 @@ import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
@@ -50,7 +49,7 @@ record RestrictionCarrier(ReferralSource in) {
       List.of(FamilyEvent.class, FurtherReferralEvent.class, CorrectionEvent.class);
 
   /** Follows a change to a case, and returns whether that added entries to it. */
-  boolean follow(String caseId, Journal before, Journal after) {
+  boolean follow(String caseId, Journal before, Journal after, ProtectedCases others) {
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     boolean peopleChanged =
         appended.stream().map(JournalEntry::event).anyMatch(RestrictionCarrier::mayChangePeople);
@@ -61,13 +60,13 @@ record RestrictionCarrier(ReferralSource in) {
     }
     // A link is written to both cases in turn, so each looks after itself.
     boolean linked = !CaseLinks.in(appended).isEmpty();
-    return takeFromRelated(caseId, peopleChanged || linked ? after : appended);
+    return takeFromRelated(caseId, peopleChanged || linked ? after : appended, others);
   }
 
   /** Catches up with a case, in which nothing counts as newly restricted. */
   void backfill(String caseId, Journal journal) {
     spread(caseId, journal, originals(caseId, journal), source -> false);
-    takeFromRelated(caseId, journal);
+    takeFromRelated(caseId, journal, ProtectedCases.whenNeeded(in, caseId));
   }
 
   private static Map<Source, RestrictedWords> originals(String caseId, Journal journal) {
@@ -105,17 +104,7 @@ record RestrictionCarrier(ReferralSource in) {
 
   /** Returns the other cases in which an agency has ever restricted something. */
   List<CaseRow> restricting(String caseId) {
-    return marked(List.of(CaseAccessProjection.RESTRICTED), caseId);
-  }
-
-  private List<CaseRow> marked(List<String> codes, String caseId) {
-    return in
-        .tx()
-        .repository(DisclosureRepository.class)
-        .withAnyMark(in.partnership(), codes)
-        .stream()
-        .filter(source -> !source.id().equals(caseId))
-        .toList();
+    return ProtectedCases.marked(in, caseId, CaseAccessProjection.RESTRICTED);
   }
 
   /** A case detail that is only yes or no cannot say who a person is. */
@@ -128,12 +117,12 @@ record RestrictionCarrier(ReferralSource in) {
   /**
    * Few cases have a restriction or a warning, and only one that these entries repeat is loaded.
    */
-  private boolean takeFromRelated(String caseId, List<JournalEntry> entries) {
+  private boolean takeFromRelated(
+      String caseId, List<JournalEntry> entries, ProtectedCases others) {
     if (!RestrictedWords.hasText(entries)) {
       return false;
     }
-    List<CaseRow> sources =
-        marked(List.of(CaseAccessProjection.RESTRICTED, CaseAccessProjection.WARNED), caseId);
+    List<CaseRow> sources = others.restrictedOrWarned();
     if (sources.isEmpty()) {
       return false;
     }

@@ -150,7 +150,14 @@ public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now)
         new ListingProjector(caseFile, derived.assessment()).project(parties));
   }
 
-  /** Writes the row of a new case, and what {@link #project} returned for it. */
+  /** Derives the projections of a new case, and writes those that need no row of the case. */
+  public CaseProjection prepareCase(String id, DerivedCase derived) {
+    CaseProjection projection = project(derived);
+    tx.cases().prepare(partnership, id, projection);
+    return projection;
+  }
+
+  /** Writes the row of a new case, and the rest of what {@link #prepareCase} returned for it. */
   public CaseRow openCase(
       String id, ByteString head, DerivedCase derived, CaseProjection projection) {
     CaseRow row =

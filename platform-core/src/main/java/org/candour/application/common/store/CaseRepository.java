@@ -17,7 +17,10 @@ public interface CaseRepository {
    */
   long nextReference(PartnershipId partnership, int year);
 
-  /** Inserts a new case with its projections. */
+  /** Inserts the deadlines and tasks of a new case. They do not wait for its reference. */
+  void prepare(PartnershipId partnership, String id, CaseProjection projection);
+
+  /** Inserts a new case with the projections that {@link #prepare} left. */
   void open(PartnershipId partnership, CaseRow row, CaseProjection projection);
 
   Optional<CaseRow> byId(PartnershipId partnership, String id);
