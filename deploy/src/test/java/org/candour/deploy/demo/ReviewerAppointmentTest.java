@@ -126,6 +126,19 @@ class ReviewerAppointmentTest {
     return casework.commissions().view(user, reference).orElseThrow().review(REVIEW).orElseThrow();
   }
 
+  private List<CommissionView.Standing> standingsOnOverview() {
+    return casework
+        .overview()
+        .view(MANAGER, reference)
+        .orElseThrow()
+        .background()
+        .commissions()
+        .stream()
+        .flatMap(commission -> commission.reviewers().stream())
+        .map(CommissionView.Reviewer::standing)
+        .toList();
+  }
+
   private long addCandidate(String name, String address, long pence) {
     Map<String, Value> criteria = Map.of("reviewer-independent", YES, "reviewer-qualified", YES);
     commission(
@@ -246,9 +259,11 @@ class ReviewerAppointmentTest {
         .flatMap(StepStatus::due)
         .flatMap(due -> due.unassignedReason().stream().toList())
         .containsOnly("The invitation to this role has not been accepted yet");
+    assertThat(standingsOnOverview()).endsWith(CommissionView.Standing.INVITED);
     TenantUser ivo = user("ivo");
     done(casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
 
+    assertThat(standingsOnOverview()).endsWith(CommissionView.Standing.ACTIVE);
     assertThat(casework.commissions().assignedTo(ivo).orElseThrow())
         .extracting(AssignedReview::reference, AssignedReview::requests)
         .containsExactly(tuple(reference, 1));

@@ -72,15 +72,21 @@ public record Commission(
 
   /** Reads a review's commission from a case's journal, or from the part that a user may see. */
   public static Commission in(List<JournalEntry> journal, String review) {
-    // Called for each of the reviewer's steps, so the rest of the journal is not replayed.
-    List<JournalEntry> relevant =
-        journal.stream()
-            .filter(
-                entry ->
-                    entry.event() instanceof CommissionEvent
-                        || entry.event() instanceof CorrectionEvent.Corrected)
-            .toList();
-    return of(Journal.of(relevant).known(), review);
+    return of(Journal.of(journal).derive(Relevant.class, Relevant::in).entries(), review);
+  }
+
+  /** The entries about commissions. Each of a reviewer's steps asks for them. */
+  private record Relevant(List<KnownEntry> entries) {
+    static Relevant in(Journal journal) {
+      List<JournalEntry> relevant =
+          journal.stream()
+              .filter(
+                  entry ->
+                      entry.event() instanceof CommissionEvent
+                          || entry.event() instanceof CorrectionEvent.Corrected)
+              .toList();
+      return new Relevant(Journal.of(relevant).known());
+    }
   }
 
   /** Reads a review's commission from corrected entries. */

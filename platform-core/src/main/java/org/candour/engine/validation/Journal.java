@@ -44,7 +44,8 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
 
   /** Returns what a reader is shown of this journal, which is protected as the whole is. */
   public Journal part(List<JournalEntry> shown) {
-    return new Journal(shown, whole());
+    // A reader who is shown everything shares what has been derived from it.
+    return entries.equals(shown) ? this : new Journal(shown, whole());
   }
 
   /**

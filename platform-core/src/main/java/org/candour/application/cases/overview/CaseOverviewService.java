@@ -19,6 +19,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.application.reviews.contacts.RecordedContacts;
 import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.StepItems;
@@ -135,8 +136,20 @@ public record CaseOverviewService(QueryRunner queries, DocumentService documents
     return shown
             && AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
                 .handlesContacts()
-        ? Optional.of(ContactsView.of(view, opened.caseFile(), List.of()))
+        ? Optional.of(ContactsView.of(view, recordedContacts(request, opened, view), List.of()))
         : Optional.empty();
+  }
+
+  private static RecordedContacts recordedContacts(
+      RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
+    return request
+        .data()
+        .cases()
+        .load(opened.row(), request.now())
+        .forReader(
+            request.person(),
+            RecordedContacts.class,
+            () -> RecordedContacts.of(view, opened.caseFile()));
   }
 
   private static Map<PersonId, String> telephones(RequestContext request) {

@@ -2,6 +2,7 @@ package org.candour.application.common.request;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.PartnershipData.StoredJournal;
 import org.candour.application.common.store.StoredValue;
@@ -43,10 +44,17 @@ public final class LoadedCase {
 
   /** Decides a person's access, once for as long as the assessment holds. */
   public AccessDecision accessOf(PersonId person) {
-    return shared.forReader(
+    return forReader(
         person,
         AccessDecision.class,
-        assessment.about(),
         () -> AccessEngine.checkAccess(caseFile(), assessment, person));
+  }
+
+  /**
+   * Returns a reader's one result of a type, deriving it once for as long as the assessment holds.
+   * The result must be small and immutable, and depend on nothing but the reader and this case.
+   */
+  public <T> T forReader(PersonId reader, Class<T> type, Supplier<T> derivation) {
+    return shared.forReader(reader, type, assessment.about(), derivation);
   }
 }

@@ -32,7 +32,7 @@ public record CommissionService(CommandRunner runner, QueryRunner queries) {
       RequestContext request, RequestContext.OpenedCase opened, CaseView view) {
     return view.history().stream()
             .anyMatch(entry -> entry.event() instanceof CommissionEvent.ReviewerAppointed)
-        ? new CommissionViewBuilder(request, opened).build(view, Optional.empty()).reviews()
+        ? CommissionViewBuilder.forQuery(request, opened).build(view, Optional.empty()).reviews()
         : List.of();
   }
 

@@ -3,12 +3,14 @@ package org.candour.application.reviews.commission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.people.ReviewerEnroller;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -17,11 +19,45 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.people.AppointmentStatus;
-import org.candour.engine.people.Roster;
 import org.candour.engine.validation.Authority;
 
-/** Builds a {@link CommissionView} from the entries that the caller may see. */
-record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+/**
+ * Builds a {@link CommissionView} from the entries that the caller may see.
+ *
+ * @param appointments finds the appointment to a role
+ */
+record CommissionViewBuilder(
+    RequestContext request,
+    RequestContext.OpenedCase opened,
+    Function<HoldsReviewRole, Optional<AppointmentStatus>> appointments) {
+  private record Held(Optional<AppointmentStatus> appointment) {}
+
+  CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+    this(request, opened, role -> appointment(request, role));
+  }
+
+  /** For a request that writes nothing, which need not read the partnership's journal again. */
+  static CommissionViewBuilder forQuery(RequestContext request, RequestContext.OpenedCase opened) {
+    return new CommissionViewBuilder(
+        request,
+        opened,
+        role ->
+            request
+                .data()
+                .recentResult(
+                    List.of(Held.class, role),
+                    request.now(),
+                    Held.class,
+                    () -> new Held(appointment(request, role)))
+                .appointment());
+  }
+
+  private static Optional<AppointmentStatus> appointment(
+      RequestContext request, HoldsReviewRole role) {
+    return ReviewerEnroller.appointment(
+        PartnershipJournal.of(request).rosterWithoutPersonalValues(), role);
+  }
+
   CommissionView build(Optional<IssuedInvitationLink> link) {
     return build(CaseService.currentView(request, opened), link);
   }
@@ -61,14 +97,10 @@ record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase o
   }
 
   private List<CommissionView.Reviewer> reviewers(Commission commission, boolean reviewEnded) {
-    if (commission.engagements().isEmpty()) {
-      return List.of();
-    }
     PartnershipJournal people = PartnershipJournal.of(request);
-    Roster roster = people.rosterWithoutPersonalValues();
     List<CommissionView.Reviewer> reviewers = new ArrayList<>();
     for (Commission.Engagement engagement : commission.engagements()) {
-      Optional<AppointmentStatus> held = ReviewerEnroller.appointment(roster, engagement.holding());
+      Optional<AppointmentStatus> held = appointments.apply(engagement.holding());
       Optional<PersonId> person = held.map(status -> status.appointment().person());
       String candidateName =
           commission

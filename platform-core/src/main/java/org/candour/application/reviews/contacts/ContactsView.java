@@ -13,8 +13,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contact;
@@ -55,29 +53,20 @@ public record ContactsView(
 
   /** Builds the view from the whole case, so the caller must have checked who it is for. */
   public static ContactsView of(CaseView view, CaseFile caseFile, List<Option> candidates) {
-    CaseJournalIndex index = new CaseJournalIndex(view.assessment().knownAt(), caseFile);
-    Contacts contacts =
-        Contacts.of(index.journal(), view.assessment().facts().meanings())
-            .withSubject(view.family());
+    return of(view, RecordedContacts.of(view, caseFile), candidates);
+  }
+
+  /** The same, from what has already been read from the case. */
+  public static ContactsView of(CaseView view, RecordedContacts recorded, List<Option> candidates) {
     List<StepProgress> steps = new ArrayList<>();
-    for (ReviewStatus review : view.assessment().all()) {
-      ReviewJournalIndex entries =
-          index.review(review.review()).orElseThrow().reopened(review.type());
-      for (StepStatus step : review.stepsAsDrawn()) {
-        step.step()
-            .items()
-            .people()
-            .filter(list -> step.state() != StepStatus.State.NOT_ASKED)
-            .ifPresent(
-                list ->
-                    steps.add(
-                        new StepProgress(
-                            review,
-                            step,
-                            new StepContacts(contacts.in(list), entries.of(step.step().id())))));
-      }
-    }
-    return new ContactsView(view, Contacts.lead(caseFile.journal()), contacts, steps, candidates);
+    recorded
+        .steps()
+        .forEach(
+            (key, progress) -> {
+              ReviewStatus review = view.assessment().review(key.review()).orElseThrow();
+              steps.add(new StepProgress(review, review.step(key.step()).orElseThrow(), progress));
+            });
+    return new ContactsView(view, recorded.lead(), recorded.contacts(), steps, candidates);
   }
 
   /** Returns the steps that concern a person. */
