@@ -105,11 +105,17 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
 
   @Override
   public List<PartnershipId> partnershipsOf(PersonId account) {
-    return sql.query(
-        "select partnership from appointment where person = ? and withdrawn = false"
-            + " union select partnership from person where account = ? order by partnership",
-        row -> new PartnershipId(row.getString(1)),
-        List.of(account, account));
+    // Sorting here saves the database a temporary table on every home page.
+    return sql
+        .strings(
+            "select partnership from appointment where person = ? and withdrawn = false"
+                + " union all select partnership from person where account = ?",
+            List.of(account, account))
+        .stream()
+        .distinct()
+        .sorted()
+        .map(PartnershipId::new)
+        .toList();
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.minutes.MinutesTextRow;
@@ -14,12 +15,20 @@ import org.candour.proof.ByteString;
 public record SqlDraftMinutesQueries(Sql sql) {
 
   public List<MeetingRow> assignedTo(PartnershipId partnership, PersonId person) {
-    return sql.query(
-        "select m.* from minutes_turn t join meeting m on m.partnership = t.partnership"
-            + " and m.body = t.body and m.meeting = t.meeting where t.partnership = ?"
-            + " and t.person = ? order by m.starts_at, m.body, m.meeting",
-        SqlMeetingRepository::meeting,
-        List.of(partnership, person));
+    return sql
+        .query(
+            "select m.* from minutes_turn t join meeting m on m.partnership = t.partnership"
+                + " and m.body = t.body and m.meeting = t.meeting where t.partnership = ?"
+                + " and t.person = ?",
+            SqlMeetingRepository::meeting,
+            List.of(partnership, person))
+        .stream()
+        // The database would sort them in a temporary table.
+        .sorted(
+            Comparator.comparing(MeetingRow::startsAt)
+                .thenComparing(MeetingRow::body)
+                .thenComparing(MeetingRow::meeting))
+        .toList();
   }
 
   static MinutesTextRow row(ResultSet row) throws SQLException {

@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.store.AccessScope;
@@ -155,14 +156,19 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     if (caseIds.isEmpty()) {
       return List.of();
     }
-    return sql.query(
-        "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
-            + " straight_join meeting m force index (primary) on m.partnership = i.partnership and m.body = i.body"
-            + " and m.meeting = i.meeting where i.partnership = ? and i.case_id in ("
-            + Sql.placeholders(caseIds)
-            + ") order by m.starts_at",
-        row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
-        List.of(partnership, caseIds));
+    return sql
+        .query(
+            "select i.*, m.starts_at, m.state as meeting_state, m.items from meeting_item i force index (meeting_item_case)"
+                + " straight_join meeting m force index (primary) on m.partnership = i.partnership and m.body = i.body"
+                + " and m.meeting = i.meeting where i.partnership = ? and i.case_id in ("
+                + Sql.placeholders(caseIds)
+                + ")",
+            row -> new CaseMeetingRow(meeting(row, "meeting_state"), item(row)),
+            List.of(partnership, caseIds))
+        .stream()
+        // The database would sort them in a temporary table.
+        .sorted(Comparator.comparing(row -> row.meeting().startsAt()))
+        .toList();
   }
 
   static MeetingRow meeting(ResultSet row) throws SQLException {

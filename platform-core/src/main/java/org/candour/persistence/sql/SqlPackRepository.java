@@ -3,6 +3,7 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,17 +30,16 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   /** A row for each sent pack of a meeting and each case on its agenda. */
   private static final String SENT_MEETINGS =
       """
-      select m.body, m.meeting, concat_ws(' ', k.id, k.laid is null, hex(c.tag),
+      select m.body, m.meeting, m.starts_at, concat_ws(' ', k.id, k.laid is null, hex(c.tag),
           (select hex(e.hash) from journal_entry e
             where e.partnership = k.partnership and e.subject = k.subject order by e.place desc limit 1),
-          (select count(*) from attached_file f where f.partnership = m.partnership and f.scan = ?)) as version
+          (select count(*) from attached_file f where f.partnership = ? and f.scan = ?)) as version
         from meeting m
         join pack k on k.partnership = m.partnership and k.sent_at is not null
           and k.about = concat(m.body, '/', m.meeting)
         left join meeting_item i on i.partnership = m.partnership and i.body = m.body and i.meeting = m.meeting
         left join review_case c on c.partnership = i.partnership and c.id = i.case_id
-        where m.partnership = ? and m.starts_at >= ?
-        order by m.starts_at, m.meeting""";
+        where m.partnership = ? and m.starts_at >= ?""";
 
   @Override
   public void begin(PartnershipId partnership, PackRow pack) {
@@ -65,18 +65,26 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
 
   @Override
   public List<SentMeeting> sentForMeetingsFrom(PartnershipId partnership, Instant from) {
-    List<Map.Entry<PackTarget.OfMeeting, String>> rows =
+    record Row(PackTarget.OfMeeting target, Instant starts, String version) {}
+    List<Row> rows =
         sql.query(
             SENT_MEETINGS,
             row ->
-                Map.entry(
+                new Row(
                     new PackTarget.OfMeeting(row.getString("body"), row.getString("meeting")),
+                    SqlTimestamps.read(row, "starts_at").orElseThrow(),
                     row.getString("version")),
-            List.of(Scan.WAITS.name(), partnership, SqlTimestamps.forComparison(from)));
+            List.of(
+                partnership, Scan.WAITS.name(), partnership, SqlTimestamps.forComparison(from)));
     Map<PackTarget.OfMeeting, Set<String>> versions = new LinkedHashMap<>();
-    rows.forEach(
-        row ->
-            versions.computeIfAbsent(row.getKey(), target -> new HashSet<>()).add(row.getValue()));
+    // The database would sort them in a temporary table.
+    rows.stream()
+        .sorted(Comparator.comparing(Row::starts).thenComparing(row -> row.target().meeting()))
+        .forEach(
+            row ->
+                versions
+                    .computeIfAbsent(row.target(), target -> new HashSet<>())
+                    .add(row.version()));
     return versions.entrySet().stream()
         .map(meeting -> new SentMeeting(meeting.getKey(), Set.copyOf(meeting.getValue())))
         .toList();
