@@ -377,7 +377,9 @@ public record Framework(
 
   /** Returns the types of matter. */
   public List<ReviewType> matterTypes() {
-    return reviews().values().stream().filter(ReviewType::isMatter).toList();
+    return PartsById.of(reviews())
+        .derived(
+            "matters", () -> reviews().values().stream().filter(ReviewType::isMatter).toList());
   }
 
   /** Returns all review types, followed by the duties of the case itself. */
@@ -621,6 +623,10 @@ public record Framework(
 
   /** Returns what must be put right before a version like this one can be sent for approval. */
   public List<PolicyGap> gaps() {
-    return reviews().values().stream().flatMap(type -> PolicyGap.in(type).stream()).toList();
+    return PartsById.of(reviews())
+        .derived(
+            "gaps",
+            () ->
+                reviews().values().stream().flatMap(type -> PolicyGap.in(type).stream()).toList());
   }
 }

@@ -28,11 +28,14 @@ public record StatutoryNotices(List<Step> steps) {
 
   /** Whether one rule sets the deadline of both, as when a policy describes a notice twice. */
   public static boolean shareDeadline(Step first, Step second) {
-    return first.limits().stream()
-        .anyMatch(
-            limit ->
-                second.limits().stream()
-                    .anyMatch(other -> other.rule().id().equals(limit.rule().id())));
+    for (TimeLimit limit : first.limits()) {
+      for (TimeLimit other : second.limits()) {
+        if (other.rule().id().equals(limit.rule().id())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static boolean isStatutory(Step step) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepBranches;
 import org.candour.domain.rule.Enforcement;
@@ -32,15 +33,15 @@ record RuledOutOptions(ReviewStatus review) {
   /** Says so if an option starts a type of review that could not be opened in this case. */
   List<Reason> startingExcluded(Step decision, String option, Framework framework, Facts facts) {
     return review.type().steps().stream()
-        .filter(step -> step.opens().isPresent() && step.guard().onlyWhen().isEmpty())
+        .filter(step -> step.guard().onlyWhen().isEmpty())
+        .filter(step -> excludedType(step, framework, facts).isPresent())
         .filter(
             step ->
                 StepBranches.in(review.type())
                     .of(step.id())
                     .getOrDefault(decision.id(), Set.of())
                     .contains(option))
-        .flatMap(step -> step.opens().map(framework.reviews()::get).stream())
-        .filter(next -> next.rule().level() == Enforcement.REFUSE && next.excludes(facts))
+        .flatMap(step -> excludedType(step, framework, facts).stream())
         .map(
             next ->
                 Reason.of(
@@ -51,6 +52,12 @@ record RuledOutOptions(ReviewStatus review) {
                                 next.name(), next.onlyWhen().orElseThrow().evaluate(facts).why()))
                     .withRemedy("Select a different option, or check the case details."))
         .toList();
+  }
+
+  private static Optional<ReviewType> excludedType(Step step, Framework framework, Facts facts) {
+    return step.opens()
+        .map(framework.reviews()::get)
+        .filter(next -> next.rule().level() == Enforcement.REFUSE && next.excludes(facts));
   }
 
   private static Optional<EndorsementOutcome> given(StepStatus answer) {

@@ -20,6 +20,7 @@ public record TaskOwner(String code, String name) {
   public static final TaskOwner BUSINESS_UNIT = new TaskOwner("business unit", "the business unit");
 
   private static final String PERSON = "person:";
+  private static final String ARTICLE = "the ";
   private static final Set<String> UNNAMED_PARTIES =
       Set.of("involved", "every", "outside", "referrer");
 
@@ -53,7 +54,8 @@ public record TaskOwner(String code, String name) {
 
   /** Whether the task was given to this person by name, rather than through a role. */
   public boolean is(PersonId person) {
-    return code.equals(codeOf(person)) || code.equals(Owner.FamilyContact.of(person).code());
+    return (code.startsWith(PERSON) && code.equals(codeOf(person)))
+        || code.equals(Owner.FamilyContact.of(person).code());
   }
 
   public boolean isBusinessUnit() {
@@ -67,7 +69,7 @@ public record TaskOwner(String code, String name) {
 
   /** Returns the name as it stands alone, such as "Business unit". */
   public String label() {
-    return Sentence.capitalise(name.replaceFirst("^the ", ""));
+    return Sentence.capitalise(name.startsWith(ARTICLE) ? name.substring(ARTICLE.length()) : name);
   }
 
   /** Whether it is a named person, rather than a role or an agency. */

@@ -3,13 +3,14 @@ package org.candour.web.common.rendering;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
-import java.io.CharArrayWriter;
+import java.io.Writer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
+import org.apache.velocity.util.StringBuilderWriter;
 import org.candour.http.DemoSignIns;
 import org.candour.web.common.HtmlEscapingHandler;
 import org.candour.web.common.SessionExpiryView;
@@ -49,7 +50,7 @@ public class TemplateRenderer {
 
   /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
-    CharArrayWriter out = new CharArrayWriter(USUAL_LENGTH);
+    Writer out = new StringBuilderWriter(USUAL_LENGTH);
     Map<String, Object> all = new HashMap<>(model);
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
