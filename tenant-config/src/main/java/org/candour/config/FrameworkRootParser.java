@@ -223,13 +223,18 @@ final class FrameworkRootParser {
   }
 
   private static OldestReader oldestReader(YamlSection root) {
-    if (root.hasAnywhere(KeyGroup.UNRELEASED.keys())) {
+    Set<String> used =
+        root.findAnywhere(
+            Stream.of(KeyGroup.UNRELEASED, KeyGroup.ADDED_IN_1_2, KeyGroup.ADDED_IN_1_1)
+                .flatMap(group -> group.keys().stream())
+                .toList());
+    if (KeyGroup.UNRELEASED.keys().stream().anyMatch(used::contains)) {
       return OldestReader.UNRELEASED;
     }
-    if (root.hasAnywhere(KeyGroup.ADDED_IN_1_2.keys())) {
+    if (KeyGroup.ADDED_IN_1_2.keys().stream().anyMatch(used::contains)) {
       return OldestReader.RELEASE_1_2;
     }
-    return root.hasAnywhere(KeyGroup.ADDED_IN_1_1.keys())
+    return KeyGroup.ADDED_IN_1_1.keys().stream().anyMatch(used::contains)
         ? OldestReader.RELEASE_1_1
         : OldestReader.RELEASE_1_0;
   }

@@ -148,8 +148,10 @@ public record PolicyChanges(List<Changed> all) {
   public static PolicyChanges between(PlainPolicy oldPolicy, PlainPolicy newPolicy) {
     List<DiffItem> wholeBefore = flatten(oldPolicy);
     List<DiffItem> wholeNow = flatten(newPolicy);
-    List<DiffItem> before = differing(wholeBefore, wholeNow);
-    List<DiffItem> now = differing(wholeNow, wholeBefore);
+    Optional<List<Integer>> places = differingPlaces(wholeBefore, wholeNow);
+    List<DiffItem> before =
+        places.map(at -> at.stream().map(wholeBefore::get).toList()).orElse(wholeBefore);
+    List<DiffItem> now = places.map(at -> at.stream().map(wholeNow::get).toList()).orElse(wholeNow);
     List<DiffItem> gone = without(before, now);
     Map<DiffItem, Optional<DiffItem>> changed = new LinkedHashMap<>();
     for (DiffItem diffItem : without(now, before)) {
@@ -263,14 +265,17 @@ public record PolicyChanges(List<Changed> all) {
 
   /**
    * Most edits move no sentence, and comparing each with its own place is quicker than hashing it.
+   * Empty if sentences were added or removed.
    */
-  private static List<DiffItem> differing(List<DiffItem> items, List<DiffItem> others) {
+  private static Optional<List<Integer>> differingPlaces(
+      List<DiffItem> items, List<DiffItem> others) {
     return items.size() != others.size()
-        ? items
-        : IntStream.range(0, items.size())
-            .filter(at -> !items.get(at).equals(others.get(at)))
-            .mapToObj(items::get)
-            .toList();
+        ? Optional.empty()
+        : Optional.of(
+            IntStream.range(0, items.size())
+                .filter(at -> !items.get(at).equals(others.get(at)))
+                .boxed()
+                .toList());
   }
 
   private static List<DiffItem> flatten(PlainPolicy policy) {

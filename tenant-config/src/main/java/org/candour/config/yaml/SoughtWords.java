@@ -2,6 +2,7 @@ package org.candour.config.yaml;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,25 +26,33 @@ record SoughtWords(Set<String> words, Map<String, List<String>> children) {
     return new SoughtWords(Set.copyOf(words), children);
   }
 
-  boolean areIn(YamlNode node) {
-    if (node instanceof YamlNode.Keys mapping) {
-      for (var entry : mapping.entries().entrySet()) {
-        YamlNode value = entry.getValue().value();
-        if (words.contains(entry.getKey()) || hasChild(entry.getKey(), value) || areIn(value)) {
-          return true;
-        }
-      }
-      return false;
-    }
-    if (node instanceof YamlNode.Text text) {
-      return words.contains(text.text());
-    }
-    return node instanceof YamlNode.Items list && list.items().stream().anyMatch(this::areIn);
+  /** Returns those that occur, as they were given. */
+  Set<String> foundIn(YamlNode node) {
+    Set<String> found = new HashSet<>();
+    collect(node, found);
+    return found;
   }
 
-  private boolean hasChild(String parent, YamlNode node) {
-    List<String> sought = children.get(parent);
-    return sought != null && sought.stream().anyMatch(word -> holds(node, word));
+  private void collect(YamlNode node, Set<String> found) {
+    if (node instanceof YamlNode.Keys mapping) {
+      mapping.entries().forEach((key, entry) -> collect(key, entry.value(), found));
+    } else if (node instanceof YamlNode.Items list) {
+      list.items().forEach(item -> collect(item, found));
+    } else if (node instanceof YamlNode.Text text && words.contains(text.text())) {
+      found.add(text.text());
+    }
+  }
+
+  private void collect(String key, YamlNode value, Set<String> found) {
+    if (words.contains(key)) {
+      found.add(key);
+    }
+    for (String child : children.getOrDefault(key, List.of())) {
+      if (holds(value, child)) {
+        found.add(key + "." + child);
+      }
+    }
+    collect(value, found);
   }
 
   /** Whether a word is one of a node's keys, its value, or an item of its list. */

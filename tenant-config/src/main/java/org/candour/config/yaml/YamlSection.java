@@ -236,11 +236,11 @@ public final class YamlSection {
   }
 
   /**
-   * Whether this section, or any within it, has one of these words as a key or a value. A word such
-   * as {@code report.summary} is a key directly within another.
+   * Returns those of the words that this section, or any within it, has as a key or a value. A word
+   * such as {@code report.summary} is a key directly within another.
    */
-  public boolean hasAnywhere(List<String> sought) {
-    return SoughtWords.of(sought).areIn(keys);
+  public Set<String> findAnywhere(List<String> sought) {
+    return SoughtWords.of(sought).foundIn(keys);
   }
 
   public List<String> strings(String key) {
