@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Benchmarks whole HTTP requests of this build and of an earlier release in turn. The earlier
+ * Benchmarks whole HTTP requests of this build and of an earlier release side by side. The earlier
  * release creates its demo, and this build upgrades a copy, so both serve the same data. Run by
  * {@code deploy/measure requests}.
  */
@@ -41,7 +41,7 @@ class RequestBenchmark {
   private record Row(String name, Workload.Factory workload) {}
 
   @Test
-  void this_build_and_an_earlier_release_by_turns() throws Exception {
+  void this_build_and_an_earlier_release_side_by_side() throws Exception {
     Path release = Path.of(System.getProperty("candour.test.before"));
     Path build = Path.of(System.getProperty("candour.test.dist"));
     Path original = Path.of("target/it", "requests-" + UUID.randomUUID());

@@ -3,6 +3,7 @@ package org.candour.deploy.benchmark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.FutureTask;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -27,15 +28,15 @@ final class RequestComparison {
     current.warmUp();
   }
 
-  /** Alternates which build goes first, because the other may still be compiling. */
+  /**
+   * Runs both builds at once. A virtual core's speed changes from second to second by far more than
+   * they differ, and so it changes for both alike.
+   */
   void measure(int connections) throws Exception {
-    if (now.size() % 2 == 0) {
-      before.add(earlier.turn(connections));
-      now.add(current.turn(connections));
-    } else {
-      now.add(current.turn(connections));
-      before.add(earlier.turn(connections));
-    }
+    FutureTask<MeasuredBuild.Sample> other = new FutureTask<>(() -> earlier.turn(connections));
+    new Thread(other, "earlier release").start();
+    now.add(current.turn(connections));
+    before.add(other.get());
   }
 
   static void printHeadings() {
