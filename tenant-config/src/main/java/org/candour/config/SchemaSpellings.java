@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.config.schema.FrameworkSchema;
@@ -204,11 +204,14 @@ final class SchemaSpellings {
    * Returns the canonical spelling of a reference, given the names that the document defines; empty
    * if it needs no change.
    */
-  static Optional<String> reference(String text, Set<String> names) {
+  static Optional<String> reference(String text, Predicate<String> isName) {
     String small = normaliseToLowerCase(text);
+    if (isPlain(text) && small.equals(text)) {
+      return Optional.empty();
+    }
     String meant =
-        names.contains(small) || KEYWORDS.matcher(small).matches() ? small : normalise(text);
-    return names.contains(text) || meant.equals(text) ? Optional.empty() : Optional.of(meant);
+        isName.test(small) || KEYWORDS.matcher(small).matches() ? small : normalise(text);
+    return isName.test(text) || meant.equals(text) ? Optional.empty() : Optional.of(meant);
   }
 
   /**

@@ -17,16 +17,34 @@ import org.candour.config.yaml.YamlTree;
  * long dashes between digits.
  */
 final class SpellingNormaliser {
-  /**
-   * The names in a document.
-   *
-   * @param given the declared names, in normalised spelling
-   * @param scalars all scalar values in the document
-   */
-  private record Names(Set<String> given, Set<String> scalars) {
+  /** The names in a document. They are collected only if some word may be misspelt. */
+  private static final class Names {
+    private final YamlNode root;
+    private final Set<String> given = new HashSet<>();
+    private final Set<String> scalars = new HashSet<>();
+    private boolean collected;
+
+    Names(YamlNode root) {
+      this.root = root;
+    }
+
+    /** Returns whether the document declares a name, in its normalised spelling. */
+    boolean declares(String name) {
+      collect();
+      return given.contains(name);
+    }
+
     /** Returns whether a key should lose the capital letter it has at the start of its line. */
     boolean prefersLowerCase(String key, String lowerCase) {
+      collect();
       return scalars.contains(lowerCase) || !scalars.contains(key);
+    }
+
+    private void collect() {
+      if (!collected) {
+        collected = true;
+        collectNames(root, FORMS.root(), given, scalars);
+      }
     }
   }
 
@@ -39,10 +57,7 @@ final class SpellingNormaliser {
   /** Returns the normalised text, or empty if nothing changes. */
   static Optional<String> normalise(String text, YamlTree tree) {
     List<Change> changes = new ArrayList<>();
-    Set<String> names = new HashSet<>();
-    Set<String> scalars = new HashSet<>();
-    collectNames(tree.root(), FORMS.root(), names, scalars);
-    collectChanges(tree.root(), FORMS.root(), new Names(names, scalars), changes);
+    collectChanges(tree.root(), FORMS.root(), new Names(tree.root()), changes);
     if (changes.isEmpty()) {
       return Optional.empty();
     }
@@ -119,7 +134,7 @@ final class SpellingNormaliser {
           .or(
               () ->
                   form.refers()
-                      ? SchemaSpellings.reference(text.text(), names.given())
+                      ? SchemaSpellings.reference(text.text(), names::declares)
                       : SchemaSpellings.withPlainHyphens(text.text()))
           .ifPresent(is -> changes.add(new Change(text.location(), text.text(), is)));
     }
@@ -132,7 +147,7 @@ final class SpellingNormaliser {
         .or(
             () ->
                 free && form.refers()
-                    ? SchemaSpellings.reference(key, names.given())
+                    ? SchemaSpellings.reference(key, names::declares)
                     : Optional.<String>empty())
         .or(() -> free ? SchemaSpellings.withPlainHyphens(key) : Optional.empty())
         .or(

@@ -60,6 +60,11 @@ public abstract class BuilderForm {
   /** Something that a new item will do. */
   public record Effect(String title, String text) {}
 
+  /** Returns whether a path has a form. Building one copies the whole policy. */
+  public static boolean exists(EditablePolicy policy, String at) {
+    return NamesForm.edits(at) || at(policy, at).isPresent();
+  }
+
   public static Optional<BuilderForm> at(EditablePolicy policy, String at) {
     return at(policy, at, new FormValues());
   }

@@ -4,11 +4,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.tree.PolicyNode;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.progress.ReviewOutcome;
 
 /** Keeps a criterion's proposed wording, questions and flagged outcomes in step with it. */
 final class CriterionEdits {
+  /** The sections that hold criteria, and those that {@link CriterionWording} draws on. */
+  private static final List<String> READ = List.of("reviews", "facts");
+
   private CriterionEdits() {}
 
   /** Returns an edited text with the edits that its changes to criteria call for. */
@@ -17,6 +21,10 @@ final class CriterionEdits {
   }
 
   static String apply(EditablePolicy before, EditablePolicy after) {
+    PolicyPath changed = before.layout().difference(after.layout());
+    if (!changed.isRoot() && READ.stream().noneMatch(changed::isWithin)) {
+      return after.yaml();
+    }
     PolicyNode root = after.root().copy();
     for (PolicyNode review : root.get("reviews").children()) {
       PolicyNode oldReview = before.root().get("reviews").get(review.key());

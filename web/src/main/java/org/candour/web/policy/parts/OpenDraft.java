@@ -136,8 +136,8 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
       case "ladders" -> Optional.of(overviewUrl("escalation"));
       default ->
           read.text()
-              .flatMap(policy -> BuilderForm.at(policy, at.text()))
-              .map(form -> builderUrl(at.text()));
+              .filter(policy -> BuilderForm.exists(policy, at.text()))
+              .map(policy -> builderUrl(at.text()));
     };
   }
 
