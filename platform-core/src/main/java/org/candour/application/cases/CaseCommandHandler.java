@@ -3,10 +3,8 @@ package org.candour.application.cases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.candour.application.cases.carriers.ConflictCarrier;
-import org.candour.application.cases.carriers.ProtectedCases;
 import org.candour.application.cases.carriers.ProtectionCarrier;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgencyCommand;
@@ -19,7 +17,6 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ProposalCommand;
-import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyCommand;
@@ -27,19 +24,13 @@ import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.disclosure.MaskedEdits;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.projection.DerivedCase;
-import org.candour.application.common.referral.ReferralEvents;
-import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
-import org.candour.application.common.referral.SpreadingConflicts;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.ProtectionRecorder;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.CaseProjection;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.matters.MatterRepository;
-import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
@@ -47,9 +38,6 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ReviewEvent;
-import org.candour.domain.pathway.MatterType;
-import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
@@ -57,7 +45,6 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.UploadedReturn;
-import org.candour.engine.family.CasePeople;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.protections.MaskedEdit;
@@ -193,15 +180,15 @@ public record CaseCommandHandler(CommandContext context) {
         : new UpdatedCase(row, all, derived.assessment(), head);
   }
 
-  private ConflictCarrier conflictCarrier() {
+  ConflictCarrier conflictCarrier() {
     return new ConflictCarrier(ReferralSource.of(context.request()));
   }
 
-  private ProtectionCarrier protectionCarrier() {
+  ProtectionCarrier protectionCarrier() {
     return new ProtectionCarrier(ReferralSource.of(context.request()));
   }
 
-  private UpdatedCase reloaded(CaseRow row) {
+  UpdatedCase reloaded(CaseRow row) {
     LoadedCase loaded = context.load(row.id());
     return new UpdatedCase(
         row, loaded.journal().entries(), loaded.assessment(), loaded.journal().head());
@@ -211,7 +198,7 @@ public record CaseCommandHandler(CommandContext context) {
     return new ProtectionRecorder(context.tx(), context.data()).follow(journal, added);
   }
 
-  private DerivedCase derived(String id, List<JournalEntry> all) {
+  DerivedCase derived(String id, List<JournalEntry> all) {
     CaseFile appended = context.data().asCaseFile(id, all);
     return new DerivedCase(appended, Engine.assess(appended, latest(all), context.now()));
   }
@@ -220,96 +207,6 @@ public record CaseCommandHandler(CommandContext context) {
   public Instant latest(List<JournalEntry> all) {
     Instant last = all.get(all.size() - 1).metadata().recorded();
     return last.isAfter(context.now()) ? last : context.now();
-  }
-
-  /**
-   * Creates a case from a referral.
-   *
-   * <p>The reference is allocated last, because concurrent referrals in the partnership block from
-   * then until commit so that no number is skipped or duplicated. Validation does not depend on the
-   * reference.
-   */
-  public UpdatedCase refer(ReferralCommand.Refer refer) {
-    String id = context.data().newCaseId(context.now());
-    List<JournalEntry> accepted =
-        CommandContext.requireAccepted(
-            Engine.validate(
-                context.data().asCaseFile(id, List.of()),
-                context.proposal(ReferralEvents.of(refer))));
-    if (context.data().cases().isMatter(refer.type())) {
-      accepted = new DisclosureGate(context).pass(Optional.empty(), List.of(), accepted);
-    }
-    accepted = withProtections(List.of(), accepted);
-    DerivedCase derived = derived(id, accepted);
-    if (derived.assessment().reviews().isEmpty()
-        && context
-            .caller()
-            .framework()
-            .pathway(refer.type())
-            .filter(ReviewType::isMatter)
-            .isPresent()) {
-      throw RollbackException.refused(
-          Reason.integrity(
-                  "basis", "This cannot be recorded as a past event, because it breaks a rule.")
-              .withRemedy("Answer every required question."));
-    }
-    accepted.forEach(entry -> context.data().savedTexts().add(id, entry, field -> true));
-    return create(id, accepted, derived, CaseListeners::publish);
-  }
-
-  /** Creates a case from work done elsewhere, which sends no email and raises no agenda item. */
-  public UpdatedCase createQuietly(String id, List<JournalEntry> entries) {
-    List<JournalEntry> all = withProtections(List.of(), entries);
-    return create(id, all, derived(id, all), CaseListeners::enqueueWebhooks);
-  }
-
-  private UpdatedCase create(
-      String id, List<JournalEntry> accepted, DerivedCase derived, CaseListener listener) {
-    ConflictCarrier conflicts = conflictCarrier();
-    CasePeople people =
-        ReferralMatcher.people(CaseSubject.of(derived.assessment().facts()), derived.caseFile());
-    List<SpreadingConflicts.Conflict> inherited = conflicts.inheritedBy(people);
-    ProtectedCases others = ProtectedCases.beforeOpening(ReferralSource.of(context.request()), id);
-    Optional<MatterType> matter =
-        derived.assessment().matter().flatMap(review -> review.type().matter());
-    JournalWriter writer = context.writer();
-    writer.begin(id);
-    listener.onAppend(context, new CaseUpdate(id, accepted, accepted, Optional.empty(), derived));
-    CaseProjection projection = writer.prepareCase(id, derived);
-    String reference = matter.map(this::allocateReference).orElseGet(this::allocateReference);
-    List<JournalEntry> all = new ArrayList<>(accepted);
-    all.set(0, accepted.get(0).withEvent(new ReviewEvent.CaseOpened(reference)));
-    DerivedCase after = derived.withReference(reference);
-    JournalWriter.Appended stored =
-        writer.appendAndReturnStored(
-            id, all, PartnershipData.StoredJournal.empty().head(), context.caller().framework());
-    ByteString head = stored.head();
-    context.data().cases().opened(id, stored);
-    CaseRow row = writer.openCase(id, head, after, projection);
-    if (matter.isPresent()) {
-      context.repository(MatterRepository.class).mark(context.partnership(), id);
-    }
-    boolean conflicted = conflicts.afterOpening(id, people, inherited);
-    return protectionCarrier().afterOpening(id, Journal.of(all), others) || conflicted
-        ? reloaded(row)
-        : new UpdatedCase(row, all, after.assessment(), head);
-  }
-
-  private String allocateReference(MatterType type) {
-    int year = context.today().getYear();
-    long number =
-        context
-            .repository(MatterRepository.class)
-            .nextNumber(context.partnership(), type.prefix(), year);
-    return String.format(Locale.ROOT, "%s-%d-%04d", type.prefix(), year, number);
-  }
-
-  private String allocateReference() {
-    int year = context.today().getYear();
-    long number = context.tx().cases().nextReference(context.partnership(), year);
-    String beginning =
-        PartnershipData.referencePrefix(context.partnership(), context.caller().framework());
-    return String.format(Locale.ROOT, "%s-%d-%04d", beginning, year, number);
   }
 
   /** Appends the events of a command. The caller has checked the access to the case. */

@@ -113,7 +113,7 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
       CommandContext context, ReferralCommand.Refer command) {
     ReferrerEmailCheck.require(command.answers());
     CaseCommandHandler.UpdatedCase created =
-        followedUp(context, new CaseCommandHandler(context).refer(command));
+        followedUp(context, new CaseOpener(context).refer(command));
     return new CommandRunner.Written<>(
         viewOf(context.request(), created), created.row().reference());
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseOpener;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.OpenedFile;
@@ -81,7 +81,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
 
   static CaseRow open(CommandContext context, ReviewType type, String title) {
     CaseRow row =
-        new CaseCommandHandler(context)
+        new CaseOpener(context)
             .refer(
                 new ReferralCommand.Refer(
                     type.id(), "", Map.of(), Map.of(MatterType.TITLE, new Value.Text(title))))

@@ -3,7 +3,7 @@ package org.candour.application.cases.matters;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseOpener;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
@@ -75,7 +75,7 @@ public record MeetingActionsMatter(CommandContext context) {
   }
 
   private CaseRow open(ReviewType type, Map<String, Value> answers) {
-    return new CaseCommandHandler(new CommandContext(context.request(), CommandOptions.now()))
+    return new CaseOpener(new CommandContext(context.request(), CommandOptions.now()))
         .refer(new ReferralCommand.Refer(type.id(), "", Map.of(), answers))
         .row();
   }

@@ -2,7 +2,7 @@ package org.candour.application.cases.underway;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseOpener;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AddReviewUnderWay;
@@ -81,9 +81,7 @@ public record UnderWayService(CommandRunner runner, QueryRunner queries) {
                     Reason.input("type", "The policy has no such type of review.")));
     RollbackException.refuseIfAny(built.refusals());
     CaseRow row =
-        new CaseCommandHandler(context)
-            .createQuietly(id, List.copyOf(built.caseFile().journal()))
-            .row();
+        new CaseOpener(context).createQuietly(id, List.copyOf(built.caseFile().journal())).row();
     // Allocating the reference has made any concurrent copy of this command wait.
     new DuplicateReviewCheck(context.request(), built).requireNoneBut(id);
     command
