@@ -23,11 +23,13 @@ import org.candour.persistence.sql.Sql;
 import org.jspecify.annotations.Nullable;
 
 record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestRepository {
+  private record RowKey(PartnershipId partnership, String id) {}
+
   /**
-   * The ids of the access log rows that this node last wrote. It is only a hint that a row is worth
-   * looking for, because the database refusing a repeated key costs far more than a query.
+   * The keys of the access log rows that this node last wrote. It is only a hint that a row is
+   * worth looking for, because the database refusing a repeated key costs far more than a query.
    */
-  private static final Cache<String, Boolean> LATELY_LOGGED =
+  private static final Cache<RowKey, Boolean> LATELY_LOGGED =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(5_000).build();
 
   @Override
@@ -78,7 +80,8 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
     boolean mayRepeat =
         reads.size() > 1
             || reads.stream()
-                .anyMatch(read -> LATELY_LOGGED.asMap().putIfAbsent(read.id(), true) != null);
+                .map(read -> new RowKey(partnership, read.id()))
+                .anyMatch(key -> LATELY_LOGGED.asMap().putIfAbsent(key, true) != null);
     Set<String> logged = mayRepeat ? logged(partnership, reads) : Set.of();
     sql.insertNewRows(
         "reading (partnership, id, person, read_at, operation, subject, part, capacity, refused)",
