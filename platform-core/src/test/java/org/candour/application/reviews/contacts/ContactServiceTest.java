@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.SearchScenario;
+import org.candour.application.Siblings;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Families;
 import org.candour.application.common.command.AccessCommand;
@@ -35,6 +38,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.Northshire;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
@@ -100,6 +104,25 @@ class ContactServiceTest {
 
     assertThat(view.history().get(view.history().size() - 1).event().textOf("why"))
         .isEqualTo("Agreed.");
+  }
+
+  @Test
+  void the_overview_follows_a_change_to_the_contacts_that_it_has_kept(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    Casework node = family.casework();
+    Supplier<Optional<PersonId>> lead =
+        () ->
+            node.overview()
+                .view(at.manager(), at.reference())
+                .flatMap(overview -> overview.contacts())
+                .orElseThrow()
+                .lead();
+    assertThat(lead.get()).isEmpty();
+
+    family.execute(new ContactCommand.NameFamilyContact(at.manager().person()));
+
+    assertThat(lead.get()).contains(at.manager().person());
   }
 
   @Test
