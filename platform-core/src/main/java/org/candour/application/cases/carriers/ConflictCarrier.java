@@ -3,7 +3,6 @@ package org.candour.application.cases.carriers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
@@ -22,6 +20,7 @@ import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository.Exclusion;
@@ -96,7 +95,7 @@ public final class ConflictCarrier {
   private final SpreadingConflicts conflicts;
   private final CopyRecorder copies;
   private @Nullable List<ClosedCase> closedCases;
-  private @Nullable Map<CaseRow, CaseIdentifiers> identifiers;
+  private @Nullable List<CaseRow> everyRecord;
 
   public ConflictCarrier(ReferralSource in) {
     this.in = in;
@@ -376,28 +375,16 @@ public final class ConflictCarrier {
 
   /** Narrows the search to the cases that can overlap, so that few have to be loaded. */
   List<CaseRow> sharingPartOfName(CasePeople people) {
-    if (identifiers == null) {
-      identifiers = in.data().cases().allIdentifiers();
+    if (everyRecord == null) {
+      everyRecord = in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
     }
-    return sharingPartOfName(people, identifiers);
+    return sharingPartOfName(people, in.data().cases().mayMention(wordsOf(people), everyRecord));
   }
 
-  /** The same, among a few cases, without reading the partnership's others. */
+  /** The same, among some cases. */
   List<CaseRow> sharingPartOfName(CasePeople people, List<CaseRow> among) {
-    Map<CaseRow, CaseIdentifiers> known = new LinkedHashMap<>();
-    among.forEach(row -> known.put(row, in.data().cases().identifiersOf(row)));
-    return sharingPartOfName(people, known);
-  }
-
-  private static List<CaseRow> sharingPartOfName(
-      CasePeople people, Map<CaseRow, CaseIdentifiers> cases) {
-    Set<String> words =
-        people
-            .everyone()
-            .flatMap(person -> person.identifyingNames().stream())
-            .flatMap(List::stream)
-            .collect(Collectors.toSet());
-    return cases.entrySet().stream()
+    Set<String> words = wordsOf(people);
+    return in.data().cases().identifiersOf(among).entrySet().stream()
         .filter(
             each ->
                 each.getValue().names().stream()
@@ -405,6 +392,14 @@ public final class ConflictCarrier {
                     .anyMatch(words::contains))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  private static Set<String> wordsOf(CasePeople people) {
+    return people
+        .everyone()
+        .flatMap(person -> person.identifyingNames().stream())
+        .flatMap(List::stream)
+        .collect(Collectors.toSet());
   }
 
   CasePeople peopleIn(CaseRow row) {

@@ -61,15 +61,14 @@ record RestrictedFileCarrier(ReferralSource in) {
   /** Few cases have a restriction, and only one that may be related is loaded. */
   private boolean takeFromRelated(String caseId, Journal journal) {
     RestrictionCarrier cases = new RestrictionCarrier(in);
-    List<String> restricting = cases.restricting(caseId).stream().map(CaseRow::id).toList();
+    List<CaseRow> restricting = cases.restricting(caseId);
     if (restricting.isEmpty()) {
       return false;
     }
     CaseRow row = new ConflictCarrier(in).row(caseId);
     boolean added = false;
-    for (CaseRow source : cases.candidates(row, journal)) {
-      Optional<Ground> ground =
-          restricting.contains(source.id()) ? cases.relation(row, source) : Optional.empty();
+    for (CaseRow source : cases.candidates(row, journal, restricting)) {
+      Optional<Ground> ground = cases.relation(row, source);
       if (ground.isPresent()) {
         added |= carry(source.id(), key -> false, ground.get(), caseId);
       }

@@ -95,11 +95,22 @@ record RestrictionCarrier(ReferralSource in) {
   /** Returns the cases that may be related to one. */
   List<CaseRow> candidates(CaseRow row, Journal journal) {
     ConflictCarrier cases = new ConflictCarrier(in);
-    return Stream.concat(
-            CaseLinks.in(journal).keySet().stream()
-                .flatMap(link -> in.data().caseOf(link).stream()),
-            cases.sharingPartOfName(cases.peopleIn(row)).stream())
+    return Stream.concat(linkedIn(journal), cases.sharingPartOfName(cases.peopleIn(row)).stream())
         .toList();
+  }
+
+  /** The same, among some cases. */
+  List<CaseRow> candidates(CaseRow row, Journal journal, List<CaseRow> among) {
+    ConflictCarrier cases = new ConflictCarrier(in);
+    List<String> ids = among.stream().map(CaseRow::id).toList();
+    return Stream.concat(
+            linkedIn(journal).filter(linked -> ids.contains(linked.id())),
+            cases.sharingPartOfName(cases.peopleIn(row), among).stream())
+        .toList();
+  }
+
+  private Stream<CaseRow> linkedIn(Journal journal) {
+    return CaseLinks.in(journal).keySet().stream().flatMap(link -> in.data().caseOf(link).stream());
   }
 
   /** Returns the other cases in which an agency has ever restricted something. */
@@ -129,9 +140,10 @@ record RestrictionCarrier(ReferralSource in) {
     Predicate<RestrictedWords> repeated = RestrictedWords.repeatedIn(entries);
     CaseLoader cases = in.data().cases();
     boolean added = false;
-    for (CaseRow source : sources) {
+    for (var each : cases.identifiersOf(sources).entrySet()) {
+      CaseRow source = each.getKey();
       Optional<Ground> ground =
-          repeated.test(cases.identifiersOf(source).restricted())
+          repeated.test(each.getValue().restricted())
               ? relation(new ConflictCarrier(in).row(caseId), source)
               : Optional.empty();
       if (ground.isPresent()) {
@@ -247,7 +259,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (row.id().equals(source.id()) || in.data().cases().isMatter(row.kind())) {
       return Optional.empty();
     }
-    if (CaseLinks.in(new CopyRecorder(in).journalOf(row.id())).containsKey(source.reference())) {
+    if (CaseLinks.in(in.data().cases().file(row).journal()).containsKey(source.reference())) {
       return Optional.of(Ground.LINK);
     }
     ConflictCarrier cases = new ConflictCarrier(in);

@@ -10,16 +10,18 @@ import org.candour.application.common.store.CaseRow;
  * A list of cases that loads them as it is iterated and holds one batch at a time. A batch is
  * limited in bytes as well as in cases, because one case with chronologies can be as large as a
  * thousand without. It can be read only inside the transaction that created it.
+ *
+ * @param <T> what is loaded of each case
  */
-final class BatchedCases extends AbstractList<StoredCase> {
+final class BatchedCases<T> extends AbstractList<T> {
   static final int MAX_CASES = 200;
   static final long MAX_BYTES = 4L << 20;
 
   private final List<CaseRow> rows;
   private final Function<List<String>, Map<String, Long>> sizes;
-  private final Function<List<CaseRow>, List<StoredCase>> loader;
+  private final Function<List<CaseRow>, List<T>> loader;
 
-  private List<StoredCase> batch = List.of();
+  private List<T> batch = List.of();
   private int batchStart;
 
   /**
@@ -30,7 +32,7 @@ final class BatchedCases extends AbstractList<StoredCase> {
   BatchedCases(
       List<CaseRow> rows,
       Function<List<String>, Map<String, Long>> sizes,
-      Function<List<CaseRow>, List<StoredCase>> loader) {
+      Function<List<CaseRow>, List<T>> loader) {
     this.rows = List.copyOf(rows);
     this.sizes = sizes;
     this.loader = loader;
@@ -42,7 +44,7 @@ final class BatchedCases extends AbstractList<StoredCase> {
   }
 
   @Override
-  public StoredCase get(int index) {
+  public T get(int index) {
     if (index < batchStart || index >= batchStart + batch.size()) {
       batch = List.of(); // so that two batches are never held
       batchStart = index;

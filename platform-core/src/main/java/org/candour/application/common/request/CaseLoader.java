@@ -188,42 +188,84 @@ public final class CaseLoader {
    * transaction, and keep only what is derived from each case.
    */
   public List<StoredCase> inBatches(List<CaseRow> rows) {
-    return new BatchedCases(
-        rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadBatch);
+    return batched(rows, this::loadBatch);
+  }
+
+  private <T> List<T> batched(List<CaseRow> rows, Function<List<CaseRow>, List<T>> loader) {
+    return new BatchedCases<>(rows, ids -> tx.journals().valueSizes(partnership, ids), loader);
+  }
+
+  /**
+   * Returns those of these cases that may have one of some normalised words, without checking
+   * access or reading a journal.
+   */
+  public List<CaseRow> mayMention(Set<String> words, List<CaseRow> rows) {
+    Map<String, Boolean> mentions = new HashMap<>();
+    List<CaseRow> missing = new ArrayList<>();
+    for (CaseRow row : rows) {
+      if (!written.contains(row.id())) {
+        identifiers
+            .words(partnership, row)
+            .ifPresentOrElse(
+                found -> mentions.put(row.id(), found.mayHaveAny(words)), () -> missing.add(row));
+      }
+    }
+    List<CaseWords> loaded = batched(missing, this::loadWords);
+    for (int i = 0; i < missing.size(); i++) {
+      identifiers.putWords(partnership, missing.get(i), loaded.get(i));
+      mentions.put(missing.get(i).id(), loaded.get(i).mayHaveAny(words));
+    }
+    return rows.stream().filter(row -> mentions.getOrDefault(row.id(), true)).toList();
+  }
+
+  private List<CaseWords> loadWords(List<CaseRow> rows) {
+    Map<String, List<StoredValue>> values = valuesOf(rows);
+    return rows.stream()
+        .map(row -> new CaseWords(values.getOrDefault(row.id(), List.of())))
+        .toList();
   }
 
   /** Returns the identifiers of one case or matter, without checking access. */
   public CaseIdentifiers identifiersOf(CaseRow row) {
-    if (written.contains(row.id())) {
-      return identifiersIn(row, file(row).journal());
-    }
-    return identifiers
-        .get(partnership, row.id(), row.tag(), policies())
-        .orElseGet(() -> keepIdentifiers(row, file(row)));
+    return keptIdentifiers(row).orElseGet(() -> keepIdentifiers(row, file(row)));
+  }
+
+  /** The row of a case that this transaction has written may have an earlier tag. */
+  private Optional<CaseIdentifiers> keptIdentifiers(CaseRow row) {
+    return written.contains(row.id())
+        ? Optional.empty()
+        : identifiers.get(partnership, row.id(), row.tag(), policies());
   }
 
   private CaseIdentifiers keepIdentifiers(CaseRow row, CaseFile caseFile) {
     CaseIdentifiers found = identifiersIn(row, caseFile.journal());
-    identifiers.put(partnership, row.id(), row.tag(), policies(), found);
+    if (!written.contains(row.id())) {
+      identifiers.put(partnership, row.id(), row.tag(), policies(), found);
+    }
     return found;
   }
 
   /** Returns the identifiers of every case and matter, without checking access. */
   public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
-    Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
+    return identifiersOf(tx.repository(DisclosureRepository.class).everyRecord(partnership));
+  }
 
+  /** The same for some cases, which it leaves out of the caches of cases in use. */
+  public Map<CaseRow, CaseIdentifiers> identifiersOf(List<CaseRow> rows) {
+    Map<String, CaseIdentifiers> found = new HashMap<>();
     List<CaseRow> missing = new ArrayList<>();
-    for (CaseRow row : tx.repository(DisclosureRepository.class).everyRecord(partnership)) {
-      identifiers
-          .get(partnership, row.id(), row.tag(), policies())
-          .ifPresentOrElse(found -> all.put(row, found), () -> missing.add(row));
+    for (CaseRow row : rows) {
+      keptIdentifiers(row)
+          .ifPresentOrElse(known -> found.put(row.id(), known), () -> missing.add(row));
     }
     List<StoredCase> loaded = inBatches(missing);
     for (int i = 0; i < missing.size(); i++) {
       CaseRow row = missing.get(i);
-      all.put(row, keepIdentifiers(row, loaded.get(i).caseFile()));
+      found.put(row.id(), keepIdentifiers(row, loaded.get(i).caseFile()));
     }
-    return all;
+    Map<CaseRow, CaseIdentifiers> inOrder = new LinkedHashMap<>();
+    rows.forEach(row -> inOrder.put(row, found.get(row.id())));
+    return inOrder;
   }
 
   /** Returns the houses and postcodes that any case marks as unsafe, without checking access. */

@@ -5,24 +5,31 @@ import com.github.benmanes.caffeine.cache.Scheduler;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.store.CaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
 /**
  * Keeps each case's or referral's identifiers while its version tag and the policy's versions are
- * unchanged, for no longer than its assessment.
+ * unchanged, for no longer than its assessment. It keeps each case's words in the same way.
  */
 final class IdentifierCache {
   private static final long MAX_BYTES = 32L << 20;
   private static final int BYTES_PER_NAME = 400;
+  private static final long MAX_WORD_BYTES = 16L << 20;
+  private static final int BYTES_PER_CASE = 400;
 
   private record Tagged(ByteString tag, List<Integer> policies, CaseIdentifiers identifiers) {}
 
+  private record TaggedWords(ByteString tag, CaseWords words) {}
+
+  private final BoundedCache<TaggedWords> words =
+      new BoundedCache<>(
+          expiring(), MAX_WORD_BYTES, tagged -> BYTES_PER_CASE + tagged.words().bytes());
+
   private final BoundedCache<Tagged> cases =
       new BoundedCache<>(
-          Caffeine.newBuilder()
-              .expireAfterWrite(AssessmentCache.LIFETIME)
-              .scheduler(Scheduler.systemScheduler()),
+          expiring(),
           MAX_BYTES,
           tagged ->
               BYTES_PER_NAME
@@ -31,6 +38,12 @@ final class IdentifierCache {
                       + tagged.identifiers().restricted().sentences().size()
                       + tagged.identifiers().restricted().places().size()
                       + 3L));
+
+  private static Caffeine<Object, Object> expiring() {
+    return Caffeine.newBuilder()
+        .expireAfterWrite(AssessmentCache.LIFETIME)
+        .scheduler(Scheduler.systemScheduler());
+  }
 
   Optional<CaseIdentifiers> get(
       PartnershipId partnership, String id, ByteString tag, List<Integer> policies) {
@@ -49,7 +62,19 @@ final class IdentifierCache {
     cases.put(new JournalKey(partnership, id), new Tagged(tag, policies, identifiers));
   }
 
+  Optional<CaseWords> words(PartnershipId partnership, CaseRow row) {
+    return words
+        .get(new JournalKey(partnership, row.id()))
+        .filter(tagged -> tagged.tag().equals(row.tag()))
+        .map(TaggedWords::words);
+  }
+
+  void putWords(PartnershipId partnership, CaseRow row, CaseWords found) {
+    words.put(new JournalKey(partnership, row.id()), new TaggedWords(row.tag(), found));
+  }
+
   void evict(PartnershipId partnership) {
+    words.evict(partnership);
     cases.evict(partnership);
   }
 }

@@ -20,7 +20,7 @@ class BatchedCasesTest {
 
   private List<StoredCase> cases(int count, Map<String, Long> bytes) {
     List<CaseRow> rows = IntStream.range(0, count).mapToObj(BatchedCasesTest::row).toList();
-    return new BatchedCases(
+    return new BatchedCases<>(
         rows,
         ids -> bytes,
         batch -> {
