@@ -8,12 +8,14 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
@@ -30,7 +32,31 @@ final class JournalSerialisers {
     module.addDeserializer(EventTime.class, new ReadWhen());
     module.addDeserializer(Value.Personal.class, new ReadPersonal());
     module.addDeserializer(Instant.class, new ReadInstant());
+    module.addDeserializer(String.class, new ReadSharedString());
+    module.addDeserializer(PersonId.class, new ReadPersonId());
     return module;
+  }
+
+  /** Every journal repeats the same ids, whose copies would fill much of the caches' memory. */
+  private static final class ReadSharedString extends StringDeserializer {
+    private static final long serialVersionUID = 1;
+    private static final int LONGEST_ID = 48;
+
+    @Override
+    public String deserialize(JsonParser from, DeserializationContext context) throws IOException {
+      String text = super.deserialize(from, context);
+      return text.length() > LONGEST_ID ? text : text.intern();
+    }
+  }
+
+  private static final class ReadPersonId extends JsonDeserializer<PersonId> {
+    private final ReadSharedString ids = new ReadSharedString();
+
+    @Override
+    public PersonId deserialize(JsonParser from, DeserializationContext context)
+        throws IOException {
+      return new PersonId(ids.deserialize(from, context));
+    }
   }
 
   private static final class WriteWhen extends JsonSerializer<EventTime> {

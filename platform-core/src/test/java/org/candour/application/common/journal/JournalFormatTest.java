@@ -1,5 +1,6 @@
 package org.candour.application.common.journal;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,6 +22,7 @@ import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.Verdict;
@@ -60,6 +62,19 @@ class JournalFormatTest {
   }
 
   /** Covers the stored form that has no meeting field. */
+  @Test
+  void give_two_readers_one_copy_of_each_id() {
+    byte[] stored = JournalFormat.write(content(new ReviewEvent.CaseOpened("NS-2026-0001")));
+
+    EntryContent first = JournalFormat.read(stored, JournalFormat.NUMBER);
+    EntryContent second = JournalFormat.read(stored, JournalFormat.NUMBER);
+
+    assertThat(second).isEqualTo(first);
+    assertThat(second.stamp().by().person().value()).isSameAs(first.stamp().by().person().value());
+    assertThat(second.verdict().marks().get(0).rule().orElseThrow())
+        .isSameAs(first.verdict().marks().get(0).rule().orElseThrow());
+  }
+
   @Test
   void of_a_disagreement_without_a_meeting_field_read_as_having_no_meeting() {
     for (JournalEvent event :
