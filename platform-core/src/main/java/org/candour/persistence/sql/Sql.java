@@ -29,6 +29,12 @@ import org.jspecify.annotations.Nullable;
  * placeholder for each of its elements.
  */
 public record Sql(Connection connection) {
+  /**
+   * Each length of a list makes another statement, and the driver keeps several objects for each of
+   * its values on every connection.
+   */
+  private static final int LONGEST_CACHED_LIST = 100;
+
   /** The maximum rows per statement, because a statement takes at most 65,535 parameters. */
   private static final int MAX_BATCH_ROWS = 2_000;
 
@@ -214,6 +220,11 @@ public record Sql(Connection connection) {
   private PreparedStatement prepare(String sql, List<? extends @Nullable Object> values)
       throws SQLException {
     PreparedStatement statement = connection.prepareStatement(sql);
+    for (Object value : values) {
+      if (value instanceof Collection<?> list && list.size() > LONGEST_CACHED_LIST) {
+        statement.setPoolable(false);
+      }
+    }
     bind(statement, values);
     return statement;
   }

@@ -192,8 +192,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     if (cases.isEmpty() || words.isEmpty()) {
       return Set.of();
     }
-    List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    values.addAll(cases);
+    List<Object> values = new ArrayList<>(List.of(partnership, cases));
     StringBuilder conditions = new StringBuilder();
     words.forEach(word -> conditions.append(" and ").append(TextMatchSql.contains(word, values)));
     return Set.copyOf(
