@@ -140,7 +140,8 @@ public final class ConflictCarrier {
     if (!access.excluded().isEmpty()) {
       closeReferrals(row.id(), Stream.of(earlier, people).distinct().toList());
     }
-    for (Conflict own : conflicts.inCase(row.id(), after, people)) {
+    List<Conflict> outgoing = conflicts.inCase(row.id(), after, people);
+    for (Conflict own : outgoing) {
       boolean isNew = !earlierAccess.conflicts().containsKey(own.person());
       spread(List.of(own), isNew ? Arrival.DECLARED : Arrival.STANDING);
     }
@@ -149,7 +150,8 @@ public final class ConflictCarrier {
             ? List.of()
             : inheritedBy(people).stream().filter(conflict -> !conflict.reaches(earlier)).toList();
     receive(row.id(), people, incoming, Arrival.MATCHED);
-    return copies.journalOf(row.id()).size() > after.size();
+    return !(outgoing.isEmpty() && incoming.isEmpty())
+        && copies.journalOf(row.id()).size() > after.size();
   }
 
   /** Catches up with a case that an earlier release, a restore or a concurrent command changed. */
@@ -403,7 +405,7 @@ public final class ConflictCarrier {
   }
 
   CasePeople peopleIn(CaseRow row) {
-    return ReferralMatcher.people(row.about(), in.data().cases().file(row));
+    return ReferralMatcher.people(row.about(), in.data().cases().peek(row));
   }
 
   private AccessRecord accessTo(String caseId) {

@@ -120,7 +120,7 @@ record MarkCarrier(ReferralSource in) {
       Supplier<List<CaseRow>> warnedCases) {
     boolean added = false;
     for (CaseRow row : related(caseId, journal, warnedCases)) {
-      Journal theirs = in.data().cases().file(row).journal();
+      Journal theirs = in.data().cases().peek(row).journal();
       for (FamilyMember same : people(row.id(), theirs)) {
         for (FamilyMember member : members) {
           CaseSubject identity = member.identity();
@@ -176,7 +176,7 @@ record MarkCarrier(ReferralSource in) {
     CaseSubject identity = member.identity();
     boolean added = false;
     for (CaseRow row : sharingBirthday(identity, born.get().first(), others)) {
-      Journal theirs = in.data().cases().file(row).journal();
+      Journal theirs = in.data().cases().peek(row).journal();
       for (FamilyMember same : people(row.id(), theirs)) {
         if (identity.wasBornOnSameDay(same.identity()) && identity.isSamePerson(same.identity())) {
           carry(here, isNew, row.id(), same);

@@ -149,7 +149,7 @@ record RestrictionCarrier(ReferralSource in) {
       if (ground.isPresent()) {
         added |=
             carry(
-                originals(source.id(), cases.file(source).journal()),
+                originals(source.id(), cases.peek(source).journal()),
                 original -> false,
                 ground.get(),
                 caseId);
@@ -259,7 +259,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (row.id().equals(source.id()) || in.data().cases().isMatter(row.kind())) {
       return Optional.empty();
     }
-    if (CaseLinks.in(in.data().cases().file(row).journal()).containsKey(source.reference())) {
+    if (CaseLinks.in(in.data().cases().peek(row).journal()).containsKey(source.reference())) {
       return Optional.of(Ground.LINK);
     }
     ConflictCarrier cases = new ConflictCarrier(in);

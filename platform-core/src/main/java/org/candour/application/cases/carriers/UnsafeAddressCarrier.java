@@ -73,7 +73,7 @@ record UnsafeAddressCarrier(ReferralSource in) {
     List<House> incoming = new ArrayList<>();
     for (CaseRow row : mentioning(addressesIn(journal).typed().values().stream())) {
       if (!row.id().equals(caseId)) {
-        incoming.addAll(originals(row.id(), in.data().cases().file(row).journal()));
+        incoming.addAll(originals(row.id(), in.data().cases().peek(row).journal()));
         carry(own, isNew, row.id());
       }
     }

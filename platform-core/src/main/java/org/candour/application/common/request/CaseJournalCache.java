@@ -2,6 +2,7 @@ package org.candour.application.common.request;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.JournalRepository;
@@ -34,6 +35,16 @@ final class CaseJournalCache {
   PartnershipData.StoredJournal load(
       PartnershipId partnership, String caseId, JournalRepository journals) {
     return byLastEntry.load(partnership, JournalSubject.ofCase(caseId), caseId, journals);
+  }
+
+  /** Returns a case's entries without personal values, and does not keep them. */
+  List<JournalEntry> peek(PartnershipId partnership, CaseRow row, JournalRepository journals) {
+    return current(partnership, row)
+        .<List<JournalEntry>>map(PartnershipData.StoredJournal::entries)
+        .orElseGet(
+            () ->
+                JournalReader.withCommitments(
+                    JournalSubject.ofCase(row.id()), journals.of(partnership, row.id())));
   }
 
   private Optional<PartnershipData.StoredJournal> current(PartnershipId partnership, CaseRow row) {

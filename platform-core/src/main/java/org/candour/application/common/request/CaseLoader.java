@@ -49,6 +49,7 @@ public final class CaseLoader {
   private final Map<String, LoadedCase> cases = new HashMap<>();
 
   private final Map<String, AssessedCase> files = new HashMap<>();
+  private final Map<String, CaseFile> peeked = new HashMap<>();
   private final Map<String, CaseAndListing> listings = new HashMap<>();
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
@@ -86,6 +87,24 @@ public final class CaseLoader {
   public CaseFile file(String caseId) {
     LoadedCase loaded = cases.get(caseId);
     return loaded == null ? read(caseId).caseFile() : loaded.caseFile();
+  }
+
+  /**
+   * The same, for a case that is only compared with another. It is not added to the node's caches,
+   * where it would push out one that someone is working on.
+   */
+  public CaseFile peek(CaseRow row) {
+    String id = row.id();
+    if (cases.containsKey(id) || files.containsKey(id) || written.contains(id)) {
+      return file(row);
+    }
+    return peeked.computeIfAbsent(
+        id,
+        unused -> {
+          List<JournalEntry> sealed = cache.peek(partnership, row, tx.journals());
+          List<StoredValue> values = tx.journals().values(partnership, id);
+          return data.asCaseFile(id, JournalReader.withPersonalValues(sealed, values));
+        });
   }
 
   private AssessedCase read(String caseId) {

@@ -95,6 +95,19 @@ class RelatedCaseSearchTest {
   }
 
   @Test
+  void a_case_that_was_only_compared_is_not_kept_in_memory() {
+    ProtectedFamily marked = ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK);
+    ProtectedFamily namesake = ProtectedFamily.refer(at, "Tom Sloe");
+    rename(marked, "Ivy May Sloe");
+
+    assertThat(
+            StatementRecorder.during(() -> node.cases().view(at.manager(), namesake.reference())))
+        .anyMatch(sql -> sql.contains("from subject s join journal_entry"));
+    assertThat(StatementRecorder.during(() -> node.cases().view(at.manager(), marked.reference())))
+        .noneMatch(sql -> sql.contains("from subject s join journal_entry"));
+  }
+
+  @Test
   void more_protected_cases_take_no_more_statements() {
     ProtectedFamily plain = ProtectedFamily.refer(at, "Tom Birch");
     ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK);
