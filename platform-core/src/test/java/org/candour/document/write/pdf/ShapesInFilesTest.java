@@ -55,7 +55,6 @@ import org.openxmlformats.schemas.wordprocessingml.x2006.main.CTR;
 
 /** Shapes in front of and behind text and pictures, as the real LibreOffice lays them out. */
 @Tag("installed")
-@Tag("long")
 class ShapesInFilesTest {
   private static final int EMU = 12_700;
   private static final String BLACK = solid("000000");
