@@ -33,7 +33,7 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
 
   /**
    * Returns whether the action is assigned to this person. If it has a named assignee, it is theirs
-   * alone until they leave the agency.
+   * alone until they leave the agency or are excluded.
    *
    * @param hasCaseAccess whether the person has access to the case
    */
@@ -45,9 +45,14 @@ public record ActionOwners(Authority authority, Set<PersonId> excluded) {
             .orElseGet(() -> hasCaseAccess || isDefaultOwner(person, action.agency()));
   }
 
-  /** Returns the person who is named as the action's owner, unless they have left its agency. */
+  /**
+   * Returns the person who is named as the action's owner, unless they have left its agency or are
+   * excluded from its case.
+   */
   public Optional<PersonId> assignee(ActionStatus action) {
-    return action.person().filter(named -> authority.represents(named, action.agency()));
+    return action
+        .person()
+        .filter(named -> authority.represents(named, action.agency()) && !excluded.contains(named));
   }
 
   /** Returns those who have left an agency. Their actions pass to the agency as a whole. */

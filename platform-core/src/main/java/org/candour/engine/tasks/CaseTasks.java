@@ -21,6 +21,7 @@ import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
@@ -35,7 +36,11 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   /** Returns every task in order of rank, including those that are queued or still ahead. */
   public List<Task> all() {
     List<PendingTask> pending = PendingTask.in(assessment);
-    Leavers leavers = new Leavers(caseFile.appointments(), assessment.about());
+    Leavers leavers =
+        new Leavers(
+            caseFile.appointments(),
+            AccessRecord.of(caseFile.journal()).excluded().keySet(),
+            assessment.about());
     List<Task> documents =
         new DocumentTasks(caseFile, assessment)
             .all().stream().flatMap(task -> leavers.reassign(task).stream()).toList();
@@ -43,7 +48,10 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
 
     TaskNeeds needs = new TaskNeeds(assessment);
     Map<String, Task> byCode = new LinkedHashMap<>();
-    new ChallengeTasks(caseFile, assessment).all().forEach(task -> byCode.put(task.code(), task));
+    new ChallengeTasks(caseFile, assessment)
+        .all().stream()
+            .flatMap(task -> leavers.reassign(task).stream())
+            .forEach(task -> byCode.put(task.code(), task));
     Stream.concat(recheck().stream(), documents.stream())
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {

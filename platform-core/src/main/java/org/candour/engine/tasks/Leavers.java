@@ -2,11 +2,18 @@ package org.candour.engine.tasks;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
-/** Passes on the tasks that were given by name to a person who no longer has any role. */
-record Leavers(Appointments appointments, Instant now) {
+/**
+ * Passes on the tasks that were given by name to a person who no longer has any role, or who has
+ * had to leave the case.
+ *
+ * @param excluded the people to whom the case is closed, as by a conflict of interest
+ */
+record Leavers(Appointments appointments, Set<PersonId> excluded, Instant now) {
 
   /** Whether the owner is a named person who has left. */
   private boolean includes(TaskOwner owner) {
@@ -14,7 +21,7 @@ record Leavers(Appointments appointments, Instant now) {
         && appointments
             .at(now)
             .on(LondonTime.dayOf(now))
-            .noneMatch(held -> owner.is(held.person()));
+            .noneMatch(held -> owner.is(held.person()) && !excluded.contains(held.person()));
   }
 
   /**

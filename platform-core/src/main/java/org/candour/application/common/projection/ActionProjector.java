@@ -17,11 +17,13 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.protections.RestrictedContent;
 
 /** Derives a case's rows in the action projection from its assessment. */
@@ -38,25 +40,33 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
       return List.of();
     }
     Set<Long> restricted = RestrictedContent.in(caseFile.journal()).redactedSequences();
+    Set<PersonId> excluded = AccessRecord.of(caseFile.journal()).excluded().keySet();
     return assessment.plan().actions().stream()
-        .map(action -> row(caseId, action, restricted))
+        .map(action -> row(caseId, action, restricted, excluded))
         .toList();
   }
 
-  /** A list reads an action straight from its entries only if no protection covers any of them. */
-  private ActionRow row(String caseId, ActionStatus action, Set<Long> restricted) {
+  /**
+   * An open action passes to its agency while the person named is excluded from the case. A list
+   * reads an action straight from its entries only if that is not so, and no protection covers any
+   * of them.
+   */
+  private ActionRow row(
+      String caseId, ActionStatus action, Set<Long> restricted, Set<PersonId> excluded) {
+    boolean passedOn =
+        action.state().isOpen() && action.person().filter(excluded::contains).isPresent();
     Optional<ReviewStatus> review = assessment.review(action.review());
     return new ActionRow(
         caseId,
         action.action(),
         review.map(found -> found.type().id()).orElse(""),
         action.agency(),
-        action.person(),
+        passedOn ? Optional.empty() : action.person(),
         action.dates().binding(),
         action.state(),
         review
             .map(found -> new ActionRow.Source(found.review(), found.version(), entries(action)))
-            .filter(source -> Collections.disjoint(source.entries(), restricted)));
+            .filter(source -> !passedOn && Collections.disjoint(source.entries(), restricted)));
   }
 
   /**

@@ -3,7 +3,6 @@ package org.candour.application.reviews.actions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.actions.ActionOwners;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.Update;
+import org.candour.engine.participants.AccessRecord;
 
 /** Builds the {@link ActionView}s for a user. */
 record ActionViewBuilder(RequestContext request) {
@@ -40,7 +40,7 @@ record ActionViewBuilder(RequestContext request) {
         seen.whole(),
         action,
         action.ownerIn(request.framework().register()),
-        action.state().isOpen() ? owners().assignee(action) : action.person(),
+        action.state().isOpen() ? owners(seen).assignee(action) : action.person(),
         action
             .recommendation()
             .flatMap(seen.plan()::recommendation)
@@ -60,8 +60,10 @@ record ActionViewBuilder(RequestContext request) {
         seen.actions().typeOf(action).flatMap(action::typeIn));
   }
 
-  private ActionOwners owners() {
-    return new ActionOwners(new ActionAccessPolicy(request).authority(), Set.of());
+  private ActionOwners owners(ActionAccessPolicy.VisibleActions seen) {
+    return new ActionOwners(
+        new ActionAccessPolicy(request).authority(),
+        AccessRecord.of(seen.journal()).excluded().keySet());
   }
 
   private static List<String> evidence(

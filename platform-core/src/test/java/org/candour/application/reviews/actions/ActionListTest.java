@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -34,6 +35,8 @@ import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
 @DisplayName("Actions over all cases")
@@ -226,8 +229,10 @@ class ActionListTest {
     assertEquals(List.of(), later.seenBy("successor", overdue));
   }
 
-  @Test
-  void pass_to_the_agency_when_the_person_named_leaves_it(TestStore db) {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void pass_to_the_agency_when_the_person_named_leaves_it_or_has_a_conflict(
+      boolean leaves, TestStore db) {
     Agreed all = Agreed.on(db);
     PersonId teacher = new PersonId("teacher");
     all.panel()
@@ -244,7 +249,18 @@ class ActionListTest {
     ActionView named = all.action("manager", "action-3").orElseThrow();
     assertEquals(named.name(teacher) + ", " + named.owner(), named.ownerName());
 
-    db.endAppointments("teacher", LocalDate.of(2026, 1, 1));
+    if (leaves) {
+      db.endAppointments("teacher", LocalDate.of(2026, 1, 1));
+    } else {
+      all.panel()
+          .casework()
+          .access()
+          .execute(
+              all.panel().user("manager"),
+              all.reference(),
+              new AccessCommand.DeclareConflict(teacher, "A neighbour."),
+              CommandOptions.now());
+    }
 
     assertEquals(List.of("action-1", "action-3"), all.ownOf("head"));
     assertEquals(named.owner(), all.action("manager", "action-3").orElseThrow().ownerName());

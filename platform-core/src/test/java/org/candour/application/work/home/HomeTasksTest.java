@@ -14,9 +14,12 @@ import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListedTask;
@@ -87,6 +90,41 @@ class HomeTasksTest {
     later.backfills().refreshTasks(db.here());
 
     assertThat(tasks(later, at.user("manager"))).contains("Send the report to another signer");
+  }
+
+  @Test
+  void for_the_business_unit_while_the_person_it_was_sent_to_has_a_conflict(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    PersonId director = at.user("director").person();
+    String redirect = "Send the report to another signer";
+    assertThat(tasks(at.casework(), at.user("manager"))).doesNotContain(redirect);
+
+    change(at, new AccessCommand.DeclareConflict(director, "A neighbour."));
+    assertThat(tasks(at.casework(), at.user("manager"))).contains(redirect);
+
+    change(at, new AccessCommand.EndConflict(director, "They have moved away."));
+    assertThat(tasks(at.casework(), at.user("manager"))).doesNotContain(redirect);
+    assertThat(tasks(at.casework(), at.user("director"))).contains("Sign off the outcome report");
+
+    change(at, new AccessCommand.DeclareConflict(director, "A neighbour again."));
+    var resend =
+        new ReportCommand.SubmitReport(
+            ReportFixture.REVIEW, Optional.of(at.user("nurse").person()));
+    at.casework()
+        .reports()
+        .execute(at.user("manager"), at.decided().reference(), resend, CommandOptions.now());
+    assertThat(tasks(at.casework(), at.user("manager"))).doesNotContain(redirect);
+    assertThat(tasks(at.casework(), at.user("nurse"))).contains("Sign off the outcome report");
+  }
+
+  private static void change(ReportFixture at, AccessCommand command) {
+    assertThat(
+            at.casework()
+                .access()
+                .execute(
+                    at.user("manager"), at.decided().reference(), command, CommandOptions.now()))
+        .isInstanceOf(Outcome.Done.class);
   }
 
   @Test
