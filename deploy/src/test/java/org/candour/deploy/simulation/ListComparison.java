@@ -361,13 +361,15 @@ final class ListComparison {
             .forEach(row -> expect(Aspect.CASE_TASKS, reference, row(row)));
       }
     }
-    TaskCounts counts = casework.home().counts(user, false);
+    TaskCounts counts = casework.home().tasks(user, Due.ALL, 1, false).orElseThrow().counts();
     long overdue = all.stream().filter(row -> row.timing().overdue()).count();
     List<ListedTask> week = listed(Due.WEEK);
     count("all", counts.total(), all.size());
+    long onHome = casework.home().today(user, false).orElseThrow().tasks().total();
+    count("in the list of partnerships", casework.home().counts(user, false).total(), onHome);
     count(
         "on Home",
-        casework.home().today(user, false).orElseThrow().tasks().total(),
+        onHome,
         casework
             .home()
             .unitTasks(user, TeamTasks.Whose.MINE, Due.ALL, 1, false)

@@ -25,6 +25,7 @@ import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.FigureQuery;
 import org.candour.application.reporting.late.LateListQuery;
 import org.candour.application.work.worklist.MergedTasks;
+import org.candour.application.work.worklist.TaskCounts;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.TeamTasks;
 import org.candour.application.work.worklist.WorkListQueries;
@@ -167,6 +168,14 @@ record HomeQuery(
 
   MergedTasks ownTasks(ReferenceDataCache cache, boolean mailServer) {
     return tasks().own(sources(cache, mailServer));
+  }
+
+  /** Counts the list that the page opens with. */
+  TaskCounts counts(ReferenceDataCache cache, boolean mailServer) {
+    return team(cache, mailServer)
+        .map(unit -> unit.list(TeamTasks.Whose.MINE))
+        .orElseGet(() -> ownTasks(cache, mailServer))
+        .counts();
   }
 
   MonthAhead monthAhead() {

@@ -95,8 +95,8 @@ public record HomeService(QueryRunner queries) {
   }
 
   /**
-   * Counts a user's tasks. They have none where their role has ended or the partnership is closed,
-   * and no refusal is logged there.
+   * Counts the tasks on a user's home page, which for the business unit is Mine. They have none
+   * where their role has ended or the partnership is closed, and no refusal is logged there.
    */
   public TaskCounts counts(TenantUser user, boolean mailServer) {
     return queries
@@ -105,9 +105,7 @@ public record HomeService(QueryRunner queries) {
         .flatMap(
             caller ->
                 queries.read(
-                    user,
-                    request ->
-                        HomeQuery.of(request).ownTasks(queries.cache(), mailServer).counts()))
+                    user, request -> HomeQuery.of(request).counts(queries.cache(), mailServer)))
         .orElse(TaskCounts.NONE);
   }
 
