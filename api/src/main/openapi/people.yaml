@@ -709,8 +709,8 @@ components:
     SayHowToReach:
       description: |
         Sets a person's contact details. Users set their own; the business unit can set anyone's. Omitted fields are
-        cleared. `from` and `until` apply to `coveredBy`. During that period, the covering person gets the emails
-        about cases that they can also access.
+        cleared. `from` and `until` are the first and last day away, and apply only with `coveredBy` or `away`. During
+        that period, the covering person gets the emails about cases that they can also access.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -720,6 +720,7 @@ components:
             person: { type: string, minLength: 1, maxLength: 80 }
             telephone: { type: string, maxLength: 200 }
             coveredBy: { type: string, maxLength: 80 }
+            away: { type: boolean, description: Send true without `coveredBy` if they are away and no one covers. It is ignored with `coveredBy`. }
             from: { $ref: "#/components/schemas/GivenDay" }
             until: { $ref: "#/components/schemas/GivenDay" }
     EndSessions:
@@ -816,6 +817,9 @@ components:
     PersonCover:
       x-record: org.candour.api.people.PeopleResponse$Cover
       description: The person who covers for them, with the first and last day.
+    PersonAway:
+      x-record: org.candour.api.people.PeopleResponse$Away
+      description: The first and last day that they are away, whether or not anyone covers.
     PersonInvitation:
       x-record: org.candour.api.people.PeopleResponse$Invitation
       description: "A pending invitation. The person has no roles until they accept. Shown to users who may add people."

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.candour.application.common.store.AppointmentRepository;
 import org.candour.application.common.store.AppointmentRow;
 import org.candour.application.common.store.PersonRow;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.JpaAppointment;
@@ -32,9 +32,9 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         person.name(),
         person.address(),
         person.telephone(),
-        person.cover().map(coverPeriod -> coverPeriod.by().value()),
-        person.cover().map(CoverPeriod::from),
-        person.cover().map(CoverPeriod::until),
+        person.away().flatMap(AwayPeriod::by).map(PersonId::value),
+        person.away().map(AwayPeriod::from),
+        person.away().map(AwayPeriod::until),
         person.account());
   }
 
@@ -53,11 +53,11 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         row.getString(2),
         Optional.ofNullable(row.getString(3)),
         Optional.ofNullable(row.getString(4)),
-        row.getString(5) == null
+        row.getObject(6, LocalDate.class) == null
             ? Optional.empty()
             : Optional.of(
-                new CoverPeriod(
-                    new PersonId(row.getString(5)),
+                new AwayPeriod(
+                    Optional.ofNullable(row.getString(5)).map(PersonId::new),
                     row.getObject(6, LocalDate.class),
                     row.getObject(7, LocalDate.class))),
         PersonId.of(row.getString(8)));

@@ -13,7 +13,7 @@ import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.PersonCommand;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.Deputises;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -106,12 +106,15 @@ public final class PeopleCommandParser {
 
   private static PeopleCommand contactDetails(JsonRequest json) {
     Optional<PersonId> by = json.optionalPerson("coveredBy");
-    Optional<LocalDate> from = by.isEmpty() ? json.optionalDay("from") : day(json, "from");
-    Optional<LocalDate> until = by.isEmpty() ? json.optionalDay("until") : day(json, "until");
+    boolean away = json.optionalFlag("away").orElse(false) || by.isPresent();
+    Optional<LocalDate> from = away ? day(json, "from") : json.optionalDay("from");
+    Optional<LocalDate> until = away ? day(json, "until") : json.optionalDay("until");
     return new PersonCommand.SetContactDetails(
         json.person("person"),
         json.optionalText("telephone"),
-        by.map(person -> new CoverPeriod(person, from.orElseThrow(), until.orElseThrow())));
+        away
+            ? Optional.of(new AwayPeriod(by, from.orElseThrow(), until.orElseThrow()))
+            : Optional.empty());
   }
 
   private static Optional<LocalDate> day(JsonRequest json, String name) {

@@ -14,6 +14,7 @@ import org.candour.application.common.journal.AppointmentRowMapper;
 import org.candour.application.common.lists.ListedTask;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.tenancy.PersonId;
@@ -90,6 +91,7 @@ public record PeopleResponse(
    * @param address their work email address, shown to users who manage people
    * @param telephone shown to those users and to the person themselves
    * @param cover who covers for them
+   * @param away when they are away, whether or not anyone covers
    * @param invited their pending invitation, if any
    * @param account the account that they have moved to, shown to users who manage people
    * @param accountChange their pending link for a new account, shown to the same users
@@ -100,10 +102,14 @@ public record PeopleResponse(
       Optional<String> address,
       Optional<String> telephone,
       Optional<Cover> cover,
+      Optional<Away> away,
       Optional<Invitation> invited,
       Optional<String> account,
       Optional<AccountChange> accountChange,
       List<AppointmentResponse> appointments) {}
+
+  /** The first and last day of a time away. */
+  public record Away(LocalDate from, LocalDate until) {}
 
   /** A person providing cover between two dates, inclusive. */
   public record Cover(String person, LocalDate from, LocalDate until) {
@@ -237,7 +243,11 @@ public record PeopleResponse(
                   .contactDetails(person)
                   .telephone()
                   .filter(number -> view.manages() || person.equals(caller)),
-              view.roster().contactDetails(person).cover().map(Cover::of),
+              view.roster().contactDetails(person).away().flatMap(AwayPeriod::cover).map(Cover::of),
+              view.roster()
+                  .contactDetails(person)
+                  .away()
+                  .map(away -> new Away(away.from(), away.until())),
               view.roster()
                   .invitation(person)
                   .filter(invitedPerson -> view.manages() && invitedPerson.isPending())

@@ -23,7 +23,7 @@ import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.TeamTasks;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepDeadline;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays a case while its lead officer changes, is covered, has a conflict and leaves. */
+/** Plays a case while its lead officer changes, is away, is covered, has a conflict and leaves. */
 @Tag("simulation")
 @Tag("sampled")
 @Tag("database")
@@ -45,7 +45,6 @@ class LeadInvariantTest {
   private Simulation simulation;
   private String reference;
   private final Set<PersonId> unit = new HashSet<>();
-  private final Set<PersonId> conflicted = new HashSet<>();
   private int leftToColleagues;
 
   static List<Policy> policies() {
@@ -74,7 +73,9 @@ class LeadInvariantTest {
 
       handOver(first);
       check(Set.of(first));
-      cover(first, second);
+      away(first, Optional.empty());
+      check(unit);
+      away(first, Optional.of(second));
       check(Set.of(first, second));
       declareConflict(second);
       check(unit);
@@ -121,13 +122,22 @@ class LeadInvariantTest {
         casework.boardOverview().view(world.manager(), Optional.empty()).orElseThrow().totals());
   }
 
-  private void cover(PersonId absent, PersonId by) {
+  private void away(PersonId absent, Optional<PersonId> by) {
     LocalDate today = world.clock().today();
     var away =
         new PersonCommand.SetContactDetails(
-            absent, Optional.empty(), Optional.of(new CoverPeriod(by, today, today.plusDays(300))));
-    Attempts.submit(
-        options -> world.casework().people().execute(world.cast().user(absent), away, options));
+            absent, Optional.empty(), Optional.of(new AwayPeriod(by, today, today.plusDays(300))));
+    world
+        .clock()
+        .standStillAt(
+            world.clock().instant(),
+            () -> {
+              List<Object> before = datesAndFigures();
+              Attempts.submit(
+                  options ->
+                      world.casework().people().execute(world.cast().user(absent), away, options));
+              assertThat(datesAndFigures()).isEqualTo(before);
+            });
   }
 
   private void declareConflict(PersonId member) {
@@ -137,7 +147,6 @@ class LeadInvariantTest {
         reference,
         new AccessCommand.DeclareConflict(member, Answers.TEXT));
     unit.remove(member);
-    conflicted.add(member);
   }
 
   /**
@@ -178,10 +187,6 @@ class LeadInvariantTest {
             .containsExactlyInAnyOrderElementsOf(pressing ? unit : responsible);
         assertThat(team).as("Team").contains(task.code());
         leftToColleagues += unit.size() - listedFor.size();
-      } else if (conflicted.stream().anyMatch(task.owner()::is)) {
-        assertThat(listedFor)
-            .as("who has a conflicted member's %s", task)
-            .containsExactlyInAnyOrderElementsOf(unit);
       } else {
         assertThat(
                 waiting.contains(task.code())

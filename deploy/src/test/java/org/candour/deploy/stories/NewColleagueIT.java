@@ -72,8 +72,9 @@ class NewColleagueIT extends AbstractUserStory {
 
   private static void saysWhoCovers(StoryUser jo) {
     LocalDate today = BrowserUser.weekdaysAgo(0);
-    jo.follows("Change telephone number or cover");
+    jo.follows("Change telephone number, time away or cover");
     jo.answers("telephone", "01632 960 001");
+    jo.page().locator("#away-2").check();
     jo.page().locator("#by").selectOption(new SelectOption().setIndex(1));
     jo.day("from", today);
     jo.day("until", today.plusDays(7));

@@ -12,6 +12,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.reports.LetterheadRepository;
 import org.candour.application.common.store.reports.LetterheadRow;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.CaseFile;
@@ -25,20 +26,15 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
 
   /**
    * Prefers the case's lead officer or their cover. Failing that, it prefers a member who is at
-   * work, has a telephone number, and last worked on the case.
+   * work, has a telephone number, and last worked on the case. If all are away, it gives the unit
+   * itself.
    *
    * @param caseFile the case concerned, if any. A member with a conflict of interest in it is never
    *     chosen
    */
   public static Optional<BusinessUnitContact> find(
       RequestContext request, Optional<CaseFile> caseFile) {
-    return member(request, caseFile)
-        .map(
-            person ->
-                of(
-                    request,
-                    person,
-                    request.data().telephone(person).or(() -> officeNumber(request))));
+    return member(request, caseFile).map(person -> of(request, person));
   }
 
   private static Optional<PersonId> member(RequestContext request, Optional<CaseFile> caseFile) {
@@ -56,7 +52,7 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
         .filter(person -> !excluded.contains(person) && !InvitedPerson.isProvisional(person))
         .min(
             Comparator.comparing((PersonId person) -> !lead.equals(Optional.of(person)))
-                .thenComparing(person -> data.cover(person, request.today()).isPresent())
+                .thenComparing(person -> isAway(request, person))
                 .thenComparing(person -> data.telephone(person).isEmpty())
                 .thenComparingInt(person -> -authors.lastIndexOf(person))
                 .thenComparing(PersonId::value));
@@ -75,18 +71,26 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
    * number, and its address is preferred because it outlasts any one member.
    */
   public static Optional<WithAddress> findWithAddress(RequestContext request, CaseFile caseFile) {
-    Optional<LetterheadRow> office =
-        request.repository(LetterheadRepository.class).find(request.partnership());
-    Optional<String> officeNumber =
-        office.map(LetterheadRow::telephone).filter(number -> !number.isBlank());
     Optional<String> officeEmail =
-        office.map(LetterheadRow::email).filter(email -> !email.isBlank());
+        request
+            .repository(LetterheadRepository.class)
+            .find(request.partnership())
+            .map(LetterheadRow::email)
+            .filter(email -> !email.isBlank());
     return member(request, Optional.of(caseFile))
         .map(
             person ->
                 new WithAddress(
-                    of(request, person, request.data().telephone(person).or(() -> officeNumber)),
-                    officeEmail.or(() -> emailOf(request, person))));
+                    of(request, person),
+                    officeEmail.or(
+                        () ->
+                            isAway(request, person)
+                                ? Optional.empty()
+                                : emailOf(request, person))));
+  }
+
+  private static boolean isAway(RequestContext request, PersonId person) {
+    return request.data().away(person, request.today()).isPresent();
   }
 
   private static Optional<String> emailOf(RequestContext request, PersonId person) {
@@ -96,12 +100,17 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
         .flatMap(PersonRow::address);
   }
 
-  private static BusinessUnitContact of(
-      RequestContext request, PersonId person, Optional<String> telephone) {
+  private static BusinessUnitContact of(RequestContext request, PersonId person) {
+    if (isAway(request, person)) {
+      return new BusinessUnitContact(
+          Sentence.capitalise(request.framework().businessUnitName()),
+          request.framework().name(),
+          officeNumber(request));
+    }
     PartnershipData data = request.data();
     return new BusinessUnitContact(
         data.nameOf(person),
         CapacityFormatter.of(person, data, request.framework(), request.today()),
-        telephone);
+        data.telephone(person).or(() -> officeNumber(request)));
   }
 }

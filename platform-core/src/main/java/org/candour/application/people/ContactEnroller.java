@@ -94,7 +94,7 @@ public record ContactEnroller(CommandContext context, boolean handOver) {
           new PersonCommand.SetContactDetails(
               person,
               contact.telephone(),
-              details.cover().filter(cover -> !cover.until().isBefore(context.today()))));
+              details.away().filter(away -> !away.until().isBefore(context.today()))));
     }
     boolean linkExpired =
         InvitedPerson.isProvisional(person)

@@ -260,7 +260,7 @@ public record PartnershipJournal(
         displayName(name),
         roster.address(person),
         details.telephone(),
-        details.cover(),
+        details.away(),
         Optional.ofNullable(roster.accounts().byPerson().get(person)));
   }
 
@@ -369,14 +369,16 @@ public record PartnershipJournal(
         .filter(number -> !number.isEmpty())
         .ifPresent(number -> answers.put(ContactDetailsSet.TELEPHONE, new Value.Text(number)));
     sayHowToReach
-        .cover()
+        .away()
         .ifPresent(
-            cover -> {
-              answers.put(ContactDetailsSet.COVERED_BY, new Value.Text(cover.by().value()));
+            away -> {
+              away.by()
+                  .ifPresent(
+                      by -> answers.put(ContactDetailsSet.COVERED_BY, new Value.Text(by.value())));
               answers.put(
-                  ContactDetailsSet.COVERED_FROM, new Value.Moment(new OnDate(cover.from())));
+                  ContactDetailsSet.COVERED_FROM, new Value.Moment(new OnDate(away.from())));
               answers.put(
-                  ContactDetailsSet.COVERED_UNTIL, new Value.Moment(new OnDate(cover.until())));
+                  ContactDetailsSet.COVERED_UNTIL, new Value.Moment(new OnDate(away.until())));
             });
     return new ContactDetailsSet(sayHowToReach.person(), answers);
   }

@@ -13,6 +13,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.application.messaging.mail.InvitationExpiry;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
@@ -51,7 +52,7 @@ public record PeopleViewBuilder(RequestContext request) {
    */
   private Roster withoutOthersContacts(Roster roster) {
     Set<PersonId> own = new HashSet<>(Set.of(request.person()));
-    roster.contactDetails(request.person()).cover().ifPresent(cover -> own.add(cover.by()));
+    roster.contactDetails(request.person()).away().flatMap(AwayPeriod::by).ifPresent(own::add);
     return roster.without(
         status ->
             status.appointment().holding() instanceof WorksFor

@@ -26,21 +26,21 @@ public sealed interface PersonEvent extends JournalEvent {
   }
 
   /**
-   * A person's telephone number and cover arrangements, replacing any earlier ones. All are
-   * answers, so they are stored outside the journal.
+   * A person's telephone number, time away and cover, replacing any earlier ones. All are answers,
+   * so they are stored outside the journal.
    */
   @Stored("how-to-reach")
   record ContactDetailsSet(PersonId person, Map<String, Value> answers) implements PersonEvent {
     /** The answer key for the telephone number. */
     public static final String TELEPHONE = "telephone";
 
-    /** The answer key for the id of the person providing cover. */
+    /** The answer key for the id of the person providing cover, if anyone does. */
     public static final String COVERED_BY = "covered-by";
 
-    /** The answer key for the first day of cover. */
+    /** The answer key for the first day away. */
     public static final String COVERED_FROM = "covered-from";
 
-    /** The answer key for the last day of cover. */
+    /** The answer key for the last day away. */
     public static final String COVERED_UNTIL = "covered-until";
 
     public ContactDetailsSet {

@@ -2,7 +2,7 @@ package org.candour.engine.people;
 
 import java.util.Optional;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.InvitationEvent.AccountChangeStarted;
@@ -314,25 +314,25 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
                     Reason.input(
                         ContactDetailsSet.TELEPHONE,
                         "Enter a telephone number, like 01632 960 001 or 07700 900 982.")));
-    details.cover().ifPresent(cover -> validateCover(howToReach.person(), cover));
+    details.away().ifPresent(away -> validateAway(howToReach.person(), away));
   }
 
-  private void validateCover(PersonId person, CoverPeriod cover) {
-    if (cover.by().equals(person)) {
+  private void validateAway(PersonId person, AwayPeriod away) {
+    if (away.by().equals(Optional.of(person))) {
       result.addViolation(
           Reason.input(
               ContactDetailsSet.COVERED_BY, "Select a different person to provide cover."));
-    } else if (!hasRole(cover.by())) {
+    } else if (away.by().filter(by -> !hasRole(by)).isPresent()) {
       result.addViolation(
           Reason.input(
               ContactDetailsSet.COVERED_BY, "Select a person who has a role in this partnership."));
     }
-    if (cover.until().isBefore(cover.from())) {
+    if (away.until().isBefore(away.from())) {
       result.addViolation(
           Reason.input(
               ContactDetailsSet.COVERED_UNTIL,
               "The end date must be the same as or after the start date."));
-    } else if (cover.until().isBefore(context.today())) {
+    } else if (away.until().isBefore(context.today())) {
       result.addViolation(
           Reason.input(
               ContactDetailsSet.COVERED_UNTIL, "The end date must be today or in the future."));

@@ -32,7 +32,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.records.audittrail.RefusedCommandView;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
@@ -633,7 +633,7 @@ class InvitedPeopleTest {
   void has_contact_details_that_an_erasure_removes(TestStore db) {
     Fixture fixture = begun(db);
     done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
-    CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
+    AwayPeriod cover = new AwayPeriod(ANN, TODAY, TODAY.plusDays(5));
     PersonCommand.SetContactDetails sayHowToReach =
         new PersonCommand.SetContactDetails(BEN, Optional.of("07700 900 982"), Optional.of(cover));
     PeopleView view =
@@ -642,7 +642,7 @@ class InvitedPeopleTest {
                 .casework()
                 .people()
                 .execute(new TenantUser(db.here(), BEN), sayHowToReach, CommandOptions.now()));
-    assertEquals(Optional.of(cover), row(db, BEN).cover());
+    assertEquals(Optional.of(cover), row(db, BEN).away());
     assertTrue(
         refused(
                 fixture
@@ -704,10 +704,11 @@ class InvitedPeopleTest {
     Fixture fixture = begun(db);
     done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
     Map.of(
-            new CoverPeriod(BEN, TODAY, TODAY), "a different person to provide cover",
-            new CoverPeriod(EVE, TODAY, TODAY), "who has a role",
-            new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "the same as or after the start date",
-            new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or in the future")
+            new AwayPeriod(BEN, TODAY, TODAY), "a different person to provide cover",
+            new AwayPeriod(Optional.empty(), TODAY, TODAY.minusDays(2)), "after the start date",
+            new AwayPeriod(EVE, TODAY, TODAY), "who has a role",
+            new AwayPeriod(ANN, TODAY, TODAY.minusDays(1)), "the same as or after the start date",
+            new AwayPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or in the future")
         .forEach(
             (cover, message) ->
                 assertTrue(

@@ -37,7 +37,12 @@ public class EndAppointmentController extends AbstractPeopleController {
     EndAppointmentForm form = open();
     return form.flow()
         .refusalAt("until", data.is("when", "day") ? "until" : "when")
-        .preview(sent -> form.preview(sent, form.uncoveredWork(listService, sent)))
+        .preview(
+            sent ->
+                form.preview(
+                    sent,
+                    form.uncoveredWork(listService, sent),
+                    form.closedCases(listService, sent)))
         .submit(data, onPeople(() -> form.command(data)), form.nextUrl(), FlashMessage.ENDED);
   }
 

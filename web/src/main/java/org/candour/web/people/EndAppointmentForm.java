@@ -10,6 +10,7 @@ import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.Leaving;
 import org.candour.application.people.PeopleView;
+import org.candour.application.work.worklist.ClosedToUnit;
 import org.candour.application.work.worklist.ListService;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
@@ -50,14 +51,15 @@ record EndAppointmentForm(AppointmentStatus status, PeopleView view, Caller call
       String reason,
       List<String> alsoEnds,
       List<String> keeps,
-      UncoveredWorkSection left) {}
+      UncoveredWorkSection left,
+      ClosedToUnit closed) {}
 
   FormFlow flow() {
     return FormFlow.of("people/end-form.vm", layout(), form -> details())
         .controls(WHEN, UNTIL, BECAUSE, REASON);
   }
 
-  FormPage preview(FormData data, UncoveredWorkSection left) {
+  FormPage preview(FormData data, UncoveredWorkSection left, ClosedToUnit closed) {
     String ends =
         UNTIL
             .find(data)
@@ -73,7 +75,8 @@ record EndAppointmentForm(AppointmentStatus status, PeopleView view, Caller call
     return new FormPage(
         "people/end-check.vm",
         layout(),
-        new Preview(details(), period, ends, reason, describe(others), describe(kept), left));
+        new Preview(
+            details(), period, ends, reason, describe(others), describe(kept), left, closed));
   }
 
   private List<AppointmentStatus> alsoEnded(FormData data) {
@@ -103,16 +106,25 @@ record EndAppointmentForm(AppointmentStatus status, PeopleView view, Caller call
 
   /** Returns what is left vacant after the last day, from the form or from the recorded end. */
   UncoveredWorkSection uncoveredWork(ListService lists, FormData data) {
+    return UncoveredWorkSection.of(
+        lists.leftVacantBy(caller.user(), ending(data), vacantFrom(data)), caller);
+  }
+
+  ClosedToUnit closedCases(ListService lists, FormData data) {
+    return lists.closedToUnitBy(caller.user(), ending(data), vacantFrom(data));
+  }
+
+  private LocalDate vacantFrom(FormData data) {
     LocalDate today = LondonTime.dayOf(view.now());
     boolean endRecorded = status.ended().isPresent() && status.appointment().left().isEmpty();
     Optional<LocalDate> last = endRecorded ? status.appointment().until() : UNTIL.find(data);
-    LocalDate vacantFrom =
-        last.filter(day -> !day.isBefore(today)).map(day -> day.plusDays(1)).orElse(today);
-    List<Appointment> ending =
-        Stream.concat(Stream.of(status), alsoEnded(data).stream())
-            .map(AppointmentStatus::appointment)
-            .toList();
-    return UncoveredWorkSection.of(lists.leftVacantBy(caller.user(), ending, vacantFrom), caller);
+    return last.filter(day -> !day.isBefore(today)).map(day -> day.plusDays(1)).orElse(today);
+  }
+
+  private List<Appointment> ending(FormData data) {
+    return Stream.concat(Stream.of(status), alsoEnded(data).stream())
+        .map(AppointmentStatus::appointment)
+        .toList();
   }
 
   private Page layout() {

@@ -3,7 +3,7 @@ package org.candour.web.people;
 import java.util.List;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
@@ -17,7 +17,7 @@ import org.candour.engine.text.PartnershipEntryFormatter;
  * @param signIn their sign-in identifier; empty for users who cannot appoint
  * @param address their work email address; empty if unknown, and for users who cannot appoint
  * @param telephone shown to users who can appoint and to the person themself
- * @param cover a sentence saying who covers for them and when
+ * @param cover a sentence saying when they are away and who covers for them
  * @param invited their invitation, while it is pending
  * @param self whether this is the current user
  * @param left the work left uncovered by an appointment of theirs that has just been ended
@@ -76,9 +76,9 @@ public record PersonPage(
         manages ? view.roster().address(person).orElse("") : "",
         editsContactDetails ? details.telephone().orElse("") : "",
         details
-            .cover()
-            .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())))
-            .map(coverPeriod -> cover(coverPeriod, formatter))
+            .away()
+            .filter(away -> !away.until().isBefore(LondonTime.dayOf(view.now())))
+            .map(away -> cover(away, formatter))
             .orElse(""),
         manages ? formatter.pendingInvitation(person, caller).stream().toList() : List.of(),
         actions,
@@ -103,12 +103,12 @@ public record PersonPage(
                 "Past roles", "", AppointmentFormatter.Time.EARLIER, person, formatter, caller)));
   }
 
-  private static String cover(CoverPeriod coverPeriod, AppointmentFormatter formatter) {
-    return formatter.name(coverPeriod.by())
-        + " covers for them from "
-        + LondonTime.format(coverPeriod.from())
+  private static String cover(AwayPeriod away, AppointmentFormatter formatter) {
+    return away.by().map(by -> formatter.name(by) + " covers for them").orElse("Away with no cover")
+        + " from "
+        + LondonTime.format(away.from())
         + " until "
-        + LondonTime.format(coverPeriod.until())
+        + LondonTime.format(away.until())
         + ".";
   }
 

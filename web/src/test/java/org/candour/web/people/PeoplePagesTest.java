@@ -24,6 +24,8 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
 import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.work.worklist.ClosedToUnit;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
@@ -320,6 +322,24 @@ class PeoplePagesTest {
   }
 
   @Test
+  void record_a_time_away_with_or_without_cover_and_end_it() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    PeopleView view = view(scenes.framework, true);
+    PersonId person = view.roster().appointment("a1").orElseThrow().appointment().person();
+    ContactDetailsForm form = new ContactDetailsForm(person, view, scenes.caller());
+    LocalDate first = LocalDate.of(2026, 1, 14);
+    FormData dates = FormData.empty().with("from", first).with("until", first.plusDays(3));
+
+    assertThat(form.command(dates.with("away", "yes")).away())
+        .contains(new AwayPeriod(Optional.empty(), first, first.plusDays(3)));
+    assertThat(form.command(dates.with("away", "yes").with("by", "ben")).away())
+        .contains(new AwayPeriod(new PersonId("ben"), first, first.plusDays(3)));
+    assertThat(form.command(dates.with("away", "no").with("by", "ben")).away()).isEmpty();
+    assertThat(submitted(form.flow(), formData("away", "yes", "telephone", "01632 960 001")))
+        .contains("Enter the first day away", "Enter the last day away", "01632 960 001");
+  }
+
+  @Test
   void end_at_once_or_with_a_day() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     PeopleView view = view(scenes.framework, true);
@@ -341,13 +361,25 @@ class PeoplePagesTest {
     UncoveredWorkSection left =
         UncoveredWorkSection.of(
             new ListRows.LeftVacant(List.of("Nobody is <b>."), List.of(due)), scenes.caller());
-    String check = submitted(form.flow().preview(data -> form.preview(data, left)), now);
+    String check =
+        submitted(
+            form.flow()
+                .preview(data -> form.preview(data, left, new ClosedToUnit(List.of("T-8"), false))),
+            now);
     assertTrue(check.contains("Immediately"), check);
     assertTrue(check.contains("Nobody is &lt;b&gt;."), check);
     assertTrue(check.contains("/cases/T-7\">Notify</a>"), check);
-    assertFalse(
-        submitted(form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none())), now)
-            .contains("These will be left vacant"));
+    assertThat(check).contains("locked out", "<li>T-8</li>").doesNotContain("you cannot open");
+    ClosedToUnit unnamed = new ClosedToUnit(List.of(), true);
+    assertThat(submitted(form.flow().preview(data -> form.preview(data, left, unnamed)), now))
+        .contains("at least one case that you cannot open");
+    assertThat(
+            submitted(
+                form.flow()
+                    .preview(
+                        data -> form.preview(data, UncoveredWorkSection.none(), ClosedToUnit.NONE)),
+                now))
+        .doesNotContain("These will be left vacant", "locked out");
     FormData day =
         formData("when", "day", "because", "term_over", "reason", "x")
             .with("until", LocalDate.of(2026, 3, 31));
@@ -367,7 +399,9 @@ class PeoplePagesTest {
     var form =
         new EndAppointmentForm(
             view.roster().appointment("a1").orElseThrow(), view, scenes.caller());
-    var flow = form.flow().preview(data -> form.preview(data, UncoveredWorkSection.none()));
+    var flow =
+        form.flow()
+            .preview(data -> form.preview(data, UncoveredWorkSection.none(), ClosedToUnit.NONE));
 
     assertThat(submitted(flow, formData("when", "now", "because", "left")))
         .containsSubsequence("will end too", "From 25 March 2026")

@@ -10,7 +10,7 @@ import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
 
@@ -143,7 +143,7 @@ public record ReportResponse(
                     person.value(),
                     report.labelOf(person),
                     Optional.ofNullable(report.signerChoice().absences().get(person))
-                        .map(CoverPeriod::until)))
+                        .map(AwayPeriod::until)))
         .toList();
   }
 }

@@ -17,7 +17,7 @@ import org.candour.application.work.worklist.TeamTasks.Whose;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.deploy.fixture.Values;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.jsoup.Jsoup;
@@ -81,7 +81,7 @@ class DeskHomeTest {
         new PersonCommand.SetContactDetails(
             GRACE.person(),
             Optional.empty(),
-            Optional.of(new CoverPeriod(MARTIN.person(), TODAY, TODAY.plusDays(2))));
+            Optional.of(new AwayPeriod(MARTIN.person(), TODAY, TODAY.plusDays(2))));
     assertThat(demo.casework.people().execute(GRACE, away, CommandOptions.now()))
         .isInstanceOf(Outcome.Done.class);
 

@@ -22,16 +22,20 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.Officer;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.log.LogService;
+import org.candour.application.work.worklist.ClosedToUnit;
 import org.candour.application.work.worklist.TeamTasks;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.deploy.fixture.Values;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
+import org.candour.web.cases.OfficerLabels;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.jsoup.Jsoup;
@@ -49,6 +53,8 @@ class LeadOfficerTest {
   private static final TenantUser MARTIN = Values.user("mk-together", "martin-ellery");
   private static final TenantUser SCRUTINEER = Values.user("mk-together", "imran-qureshi");
   private static final LocalDate TODAY = LocalDate.of(2026, 6, 10);
+  private static final AwayPeriod UNCOVERED =
+      new AwayPeriod(Optional.empty(), TODAY, TODAY.plusDays(2));
   private static final String THRESHOLD = "Record whether the threshold is met";
 
   @AutoClose private final DemoFixture demo = DemoFixture.withPeople("mk-together");
@@ -94,12 +100,20 @@ class LeadOfficerTest {
   }
 
   private void away(TenantUser absent, TenantUser cover) {
+    record(absent, absent, new AwayPeriod(cover.person(), TODAY, TODAY.plusDays(2)));
+  }
+
+  private void record(TenantUser by, TenantUser absent, @Nullable AwayPeriod away) {
     var details =
         new PersonCommand.SetContactDetails(
-            absent.person(),
-            Optional.empty(),
-            Optional.of(new CoverPeriod(cover.person(), TODAY, TODAY.plusDays(2))));
-    assertThat(demo.casework.people().execute(absent, details, CommandOptions.now()))
+            absent.person(), Optional.of("01632 960 555"), Optional.ofNullable(away));
+    assertThat(demo.casework.people().execute(by, details, CommandOptions.now()))
+        .isInstanceOf(Outcome.Done.class);
+  }
+
+  private void declareConflict(TenantUser member) {
+    var conflict = new AccessCommand.DeclareConflict(member.person(), "A neighbour.");
+    assertThat(demo.casework.access().execute(member, reference, conflict, CommandOptions.now()))
         .isInstanceOf(Outcome.Done.class);
   }
 
@@ -162,14 +176,12 @@ class LeadOfficerTest {
                 .unitTasks(SCRUTINEER, TeamTasks.Whose.TEAM, ListRows.WorkFilter.Due.ALL, 1, false))
         .isEmpty();
 
-    demo.casework
-        .access()
-        .execute(
-            GRACE,
-            reference,
-            new AccessCommand.DeclareConflict(GRACE.person(), "A neighbour."),
-            CommandOptions.now());
+    toDo("Ring the grandmother", LogCommand.Readers.BUSINESS_UNIT, TODAY.plusDays(2));
+    agreeActionFor(GRACE);
 
+    declareConflict(GRACE);
+
+    assertThat(mine(MARTIN)).contains("grandmother", "Update the website").doesNotContain("Grace");
     assertThat(lead(MARTIN, reference)).isEmpty();
     assertThat(mine(MARTIN)).contains(THRESHOLD);
     assertThat(contact()).isEqualTo("Martin Ellery");
@@ -210,6 +222,94 @@ class LeadOfficerTest {
   }
 
   @Test
+  void leaves_her_work_to_everyone_while_she_is_away_with_no_cover() {
+    toDo("Ring the grandmother", LogCommand.Readers.BUSINESS_UNIT, TODAY.plusDays(2));
+    toDo("Book the dentist", LogCommand.Readers.ONLY_ME, TODAY.plusDays(2));
+
+    record(MARTIN, GRACE, UNCOVERED);
+
+    assertThat(mine(MARTIN))
+        .contains(THRESHOLD, "grandmother", "Grace Adeyemi is away")
+        .doesNotContain("dentist");
+    assertThat(
+            demo.casework
+                .home()
+                .tasks(MARTIN, ListRows.WorkFilter.Due.ALL, 1, false)
+                .orElseThrow()
+                .page()
+                .rows())
+        .map(ListedTask::name)
+        .contains("Ring the grandmother");
+    assertThat(mine(GRACE)).contains(THRESHOLD, "grandmother", "dentist");
+    assertThat(home(MARTIN, TeamTasks.Whose.MINE).text())
+        .contains("Away with no cover until 12 Jun");
+    assertThat(
+            demo.casework
+                .cases()
+                .view(MARTIN, reference)
+                .orElseThrow()
+                .lead()
+                .map(OfficerLabels::withAbsence))
+        .contains("Grace Adeyemi (away until 12 Jun 2026)");
+    assertThat(contact()).isEqualTo("Martin Ellery");
+
+    record(GRACE, GRACE, null);
+
+    assertThat(mine(MARTIN)).doesNotContain(THRESHOLD, "grandmother");
+    assertThat(contact()).isEqualTo("Grace Adeyemi");
+  }
+
+  @Test
+  void is_not_the_contact_while_away_even_if_no_colleague_can_open_the_case() {
+    declareConflict(MARTIN);
+    record(GRACE, GRACE, UNCOVERED);
+
+    assertThat(mine(MARTIN)).doesNotContain(THRESHOLD);
+    assertThat(demo.casework.home().contact(SCRUTINEER, reference).orElseThrow().toString())
+        .doesNotContain("Grace", "Martin", "960 555");
+
+    demo.waitDays(3);
+    assertThat(contact()).isEqualTo("Grace Adeyemi");
+  }
+
+  @Test
+  void counts_mine_in_the_list_of_partnerships() {
+    for (TenantUser member : List.of(GRACE, MARTIN)) {
+      assertThat(home(member, TeamTasks.Whose.MINE).select(".cd-switch a").eachText())
+          .contains("Mine (" + demo.casework.home().counts(member, false).total() + ")");
+    }
+  }
+
+  @Test
+  void cannot_leave_unwarned_if_everyone_else_has_a_conflict() {
+    assertThat(closedIfLeaving(GRACE, GRACE)).isEqualTo(ClosedToUnit.NONE);
+    refer(GRACE);
+    declareConflict(MARTIN);
+
+    assertThat(closedIfLeaving(GRACE, GRACE))
+        .isEqualTo(new ClosedToUnit(List.of(reference), false));
+    assertThat(closedIfLeaving(MARTIN, GRACE)).isEqualTo(new ClosedToUnit(List.of(), true));
+    assertThat(closedIfLeaving(GRACE, MARTIN)).isEqualTo(ClosedToUnit.NONE);
+    assertThat(closedIfLeaving(MARTIN, SCRUTINEER)).isEqualTo(ClosedToUnit.NONE);
+  }
+
+  private ClosedToUnit closedIfLeaving(TenantUser reader, TenantUser leaver) {
+    List<Appointment> roles =
+        demo
+            .casework
+            .people()
+            .view(reader, Optional.empty())
+            .orElseThrow()
+            .roster()
+            .appointments()
+            .all()
+            .stream()
+            .filter(role -> role.person().equals(leaver.person()))
+            .toList();
+    return demo.casework.lists().closedToUnitBy(reader, roles, TODAY.plusDays(7));
+  }
+
+  @Test
   void never_hides_what_is_due_today_or_overdue() {
     toDo("Ring the grandmother", LogCommand.Readers.BUSINESS_UNIT, TODAY.plusDays(1));
     demo.waitDays(1);
@@ -222,13 +322,12 @@ class LeadOfficerTest {
         .matches("\\d+ tasks? (is|are) overdue");
   }
 
-  @Test
-  void leaves_an_action_that_names_her_to_her_cover_and_shows_it_in_team() {
+  private void agreeActionFor(TenantUser member) {
     var action =
         new ActionCommand.AgreeActions.Agreed(
             "Update the website.",
-            demo.caller(GRACE).agencies().iterator().next(),
-            Optional.of(GRACE.person()),
+            demo.caller(member).agencies().iterator().next(),
+            Optional.of(member.person()),
             TODAY.plusDays(2),
             Optional.of("It is live."),
             Optional.empty());
@@ -237,6 +336,11 @@ class LeadOfficerTest {
         reference,
         new ActionCommand.AgreeActions(
             "review-1", Optional.empty(), Optional.empty(), Optional.empty(), List.of(action)));
+  }
+
+  @Test
+  void leaves_an_action_that_names_her_to_her_cover_and_shows_it_in_team() {
+    agreeActionFor(GRACE);
     String row = "#tasks li:contains(Update the website)";
 
     assertThat(home(MARTIN, TeamTasks.Whose.TEAM).select(row).text())

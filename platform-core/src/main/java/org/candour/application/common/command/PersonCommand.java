@@ -1,7 +1,7 @@
 package org.candour.application.common.command;
 
 import java.util.Optional;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.storage.Stored;
 import org.candour.domain.tenancy.PersonId;
 
@@ -24,12 +24,13 @@ public sealed interface PersonCommand extends PeopleCommand {
   }
 
   /**
-   * Sets a person's contact details and cover. Omitted values are cleared. Users may set their own,
-   * and the business unit anyone's.
+   * Sets a person's contact details and when they are away. Omitted values are cleared. Users may
+   * set their own, and the business unit anyone's.
    */
   @Stored("SayHowToReach")
   @CommandLabel("Update contact details")
-  record SetContactDetails(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
+  record SetContactDetails(
+      PersonId person, Optional<String> telephone, @Stored("cover") Optional<AwayPeriod> away)
       implements PersonCommand {}
 
   /** Signs another person out of every browser, and refuses their existing tokens. */

@@ -7,7 +7,7 @@ import org.candour.domain.tenancy.PersonId;
 /**
  * A member of the business unit who leads a case or has a task, as they stand today.
  *
- * @param absence present while cover is arranged for them
+ * @param absence present while they are recorded as away
  */
 public record Officer(PersonId person, String name, Optional<Absence> absence) {
   /**

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.common.store.LeadRepository;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.RecordedLead;
@@ -42,6 +42,11 @@ public final class Officers {
         .collect(Collectors.toSet());
   }
 
+  /** Whether a person is recorded as away today, with or without cover. */
+  public boolean isAway(PersonId person) {
+    return away(person).isPresent();
+  }
+
   /** Returns the lead officer of a case that has been opened. */
   public Optional<Officer> leadOf(CaseFile caseFile) {
     return RecordedLead.of(caseFile).flatMap(lead -> of(lead, cover -> canOpen(cover, caseFile)));
@@ -65,6 +70,23 @@ public final class Officers {
     return leads;
   }
 
+  /**
+   * Returns the lead officers of the cases that have work and that the caller can read, by
+   * reference.
+   */
+  public Map<String, Officer> visibleLeads() {
+    List<String> led =
+        repository().ledBy(request.partnership(), members).stream()
+            .map(LeadRepository.LedCase::id)
+            .toList();
+    CaseListings listings = request.listings();
+    return leadsOf(
+        listings.of(led).values().stream()
+            .filter(listed -> listings.opens(listed) && !listings.awaitsDeclaration(listed))
+            .map(listed -> listed.row().reference())
+            .collect(Collectors.toSet()));
+  }
+
   /** Returns the cases whose work the caller can leave to a colleague. */
   public List<LeadRepository.LedCase> leftToColleagues() {
     return repository().ledBy(request.partnership(), colleagues()).stream()
@@ -86,15 +108,17 @@ public final class Officers {
 
   /** Returns a member, with any cover who can open a case; empty if they are not in the unit. */
   public Optional<Officer> inCase(PersonId person, String reference) {
-    return of(
-        person,
-        cover ->
-            !closedCases
-                .computeIfAbsent(cover, any -> repository().closedTo(request.partnership(), cover))
-                .contains(reference));
+    return of(person, cover -> canOpen(cover, reference));
   }
 
-  /** The same, whatever the case. */
+  /** Whether a member is free of any conflict of interest in a case. */
+  public boolean canOpen(PersonId member, String reference) {
+    return !closedCases
+        .computeIfAbsent(member, any -> repository().closedTo(request.partnership(), member))
+        .contains(reference);
+  }
+
+  /** Returns a member with their cover, whatever the case. */
   public Optional<Officer> of(PersonId person) {
     return of(person, cover -> true);
   }
@@ -104,16 +128,17 @@ public final class Officers {
       return Optional.empty();
     }
     Optional<Officer.Absence> absence =
-        coverFor(person)
+        away(person)
             .map(
                 period ->
                     new Officer.Absence(
                         period.until(),
-                        Optional.of(period.by())
+                        period
+                            .by()
                             .filter(
                                 cover ->
                                     members.contains(cover)
-                                        && coverFor(cover).isEmpty()
+                                        && !isAway(cover)
                                         && canOpen.test(cover))
                             .map(
                                 cover ->
@@ -122,8 +147,8 @@ public final class Officers {
     return Optional.of(new Officer(person, request.data().nameOf(person), absence));
   }
 
-  private Optional<CoverPeriod> coverFor(PersonId person) {
-    return request.data().cover(person, request.today());
+  private Optional<AwayPeriod> away(PersonId person) {
+    return request.data().away(person, request.today());
   }
 
   private static boolean canOpen(PersonId member, CaseFile caseFile) {

@@ -26,6 +26,7 @@ import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.common.store.notes.NoteRepository;
 import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -426,11 +427,16 @@ public final class PartnershipData {
     return callbacks;
   }
 
-  /** Returns the cover arranged for a person on a day. */
-  public Optional<CoverPeriod> cover(PersonId person, LocalDate day) {
+  /** Returns a person's time away, with or without cover, if it includes a day. */
+  public Optional<AwayPeriod> away(PersonId person, LocalDate day) {
     return Optional.ofNullable(contactDetails.get(person))
-        .flatMap(PersonRow::cover)
-        .filter(coverPeriod -> coverPeriod.isActiveOn(day));
+        .flatMap(PersonRow::away)
+        .filter(period -> period.isActiveOn(day));
+  }
+
+  /** Returns the cover arranged for a person on a day. Someone with none may still be away. */
+  public Optional<CoverPeriod> cover(PersonId person, LocalDate day) {
+    return away(person, day).flatMap(AwayPeriod::cover);
   }
 
   public Optional<String> telephone(PersonId person) {

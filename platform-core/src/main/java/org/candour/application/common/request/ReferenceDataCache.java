@@ -143,7 +143,7 @@ public class ReferenceDataCache {
             .map(PersonRow::person)
             .collect(Collectors.toUnmodifiableSet()),
         people.stream()
-            .filter(personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
+            .filter(personRow -> personRow.away().isPresent() || personRow.telephone().isPresent())
             .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
         tx.repository(WebhookRepository.class).all(partnership),
         directory,

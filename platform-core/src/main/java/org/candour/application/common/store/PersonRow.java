@@ -1,7 +1,7 @@
 package org.candour.application.common.store;
 
 import java.util.Optional;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 
 /**
@@ -9,7 +9,7 @@ import org.candour.domain.tenancy.PersonId;
  *
  * @param address their work email address, if known
  * @param telephone their telephone number as entered, if known
- * @param cover who covers for them and for what period, which may already have ended
+ * @param away when they are away and who covers, which may already have ended
  * @param account the account that they have moved to, if any
  */
 public record PersonRow(
@@ -17,7 +17,7 @@ public record PersonRow(
     String name,
     Optional<String> address,
     Optional<String> telephone,
-    Optional<CoverPeriod> cover,
+    Optional<AwayPeriod> away,
     Optional<PersonId> account) {
 
   /** Creates a person without a telephone number or cover. */

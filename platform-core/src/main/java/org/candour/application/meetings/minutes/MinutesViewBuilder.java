@@ -15,7 +15,7 @@ import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessItem;
@@ -300,7 +300,7 @@ record MinutesViewBuilder(
   }
 
   private Optional<LocalDate> awayUntil(PersonId person) {
-    return request.data().cover(person, request.today()).map(CoverPeriod::until);
+    return request.data().away(person, request.today()).map(AwayPeriod::until);
   }
 
   /** Returns the view and logs an access for each case shown. */

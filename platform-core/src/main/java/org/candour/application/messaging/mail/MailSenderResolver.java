@@ -29,21 +29,23 @@ import org.candour.engine.people.InvitedPerson;
 record MailSenderResolver(MailEnqueuer context, Framework framework) {
   /**
    * Prefers the member who sent it, then the one who last worked on what it is about, then one with
-   * a telephone number. The recipient, and a member with a conflict of interest in the case, never
-   * sign.
+   * a telephone number. The recipient, a person who is away, and a member with a conflict of
+   * interest in the case never sign.
    */
   MailSender resolve(List<OutboxRow> rows, Map<String, CaseRow> cases) {
     OutboxRow first = rows.get(0);
     if (MailKind.of(first.kind()) == MailKind.MEETING && first.sender().isPresent()) {
       PersonId organiser = first.sender().get();
-      return organiser.equals(first.person()) ? businessUnit() : member(organiser);
+      return organiser.equals(first.person()) || isAway(organiser)
+          ? businessUnit()
+          : member(organiser);
     }
     PartnershipData data = context.data();
     Set<PersonId> members = new HashSet<>(data.authorityAt(context.now()).businessUnitMembers());
     if (!MailComposer.isForNonUser(rows.get(0))) {
       members.remove(rows.get(0).person());
     }
-    members.removeIf(InvitedPerson::isProvisional);
+    members.removeIf(member -> InvitedPerson.isProvisional(member) || isAway(member));
     List<JournalEntry> entries = new ArrayList<>();
     for (OutboxRow row : rows) {
       CaseRow caseRow = cases.get(row.subject());
@@ -71,6 +73,10 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
                             .thenComparing(PersonId::value)))
         .map(this::member)
         .orElseGet(this::businessUnit);
+  }
+
+  private boolean isAway(PersonId person) {
+    return context.data().away(person, context.today()).isPresent();
   }
 
   private MailSender member(PersonId person) {

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.common.request.RequestContext;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.ReportSigners;
 import org.candour.engine.assessment.LazyList;
@@ -14,10 +14,10 @@ import org.candour.engine.assessment.LazyList;
  *
  * @param usual those to whom it can be sent without a reason
  * @param standIns those to whom it can be redirected
- * @param absences the cover that is in force today, for each usual signer who is away
+ * @param absences the time away and any cover, for each usual signer who is away today
  */
 public record SignerChoice(
-    List<PersonId> usual, List<PersonId> standIns, Map<PersonId, CoverPeriod> absences) {
+    List<PersonId> usual, List<PersonId> standIns, Map<PersonId, AwayPeriod> absences) {
 
   public SignerChoice {
     usual = List.copyOf(usual);
@@ -27,9 +27,9 @@ public record SignerChoice(
 
   static SignerChoice of(ReportSigners signers, RequestContext request) {
     List<PersonId> usual = signers.all();
-    Map<PersonId, CoverPeriod> absences = new HashMap<>();
+    Map<PersonId, AwayPeriod> absences = new HashMap<>();
     for (PersonId person : usual) {
-      request.data().cover(person, request.today()).ifPresent(cover -> absences.put(person, cover));
+      request.data().away(person, request.today()).ifPresent(away -> absences.put(person, away));
     }
     return new SignerChoice(
         usual,

@@ -28,7 +28,7 @@ public record OwnToDos(RequestContext request) {
     Officers officers = new Officers(request);
     Set<PersonId> atWork =
         officers.colleagues().stream()
-            .filter(colleague -> request.data().cover(colleague, request.today()).isEmpty())
+            .filter(colleague -> !officers.isAway(colleague))
             .collect(Collectors.toSet());
     return open(atWork).stream()
         .filter(toDo -> isOwn(toDo.row(), toDo.inCase().reference(), officers))

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListedTask;
+import org.candour.application.common.request.Officer;
+import org.candour.application.common.request.Officers;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
@@ -40,7 +42,8 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
           SpreadsheetColumn.text("Assigned to", 36),
           SpreadsheetColumn.text("Unassigned", 36),
           SpreadsheetColumn.text("Rule", 14),
-          SpreadsheetColumn.text("Delay", 40));
+          SpreadsheetColumn.text("Delay", 40),
+          SpreadsheetColumn.text("Lead officer", 28));
 
   @Override
   public void writeTo(SpreadsheetWriter workbook) throws IOException {
@@ -55,22 +58,26 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
     Deque<ListedTask> otherRows = new ArrayDeque<>(otherRows());
     Map<List<String>, String> delays =
         queries.read(user, DeadlineExport::delays).orElseThrow(CaseListExport::accessLost);
+    Map<String, Officer> leads =
+        queries
+            .read(user, request -> new Officers(request).visibleLeads())
+            .orElseThrow(CaseListExport::accessLost);
     Optional<Instant> moment = Optional.empty();
     long writtenAtDueTime = 0;
     List<ListedTask> rows = next(moment, writtenAtDueTime);
     while (!rows.isEmpty()) {
       for (ListedTask row : rows) {
         while (!otherRows.isEmpty() && otherRows.element().dueBefore().isBefore(row.dueBefore())) {
-          write(sheet, otherRows.remove(), delays);
+          write(sheet, otherRows.remove(), delays, leads);
         }
         writtenAtDueTime = moment.equals(Optional.of(row.dueBefore())) ? writtenAtDueTime + 1 : 1;
         moment = Optional.of(row.dueBefore());
-        write(sheet, row, delays);
+        write(sheet, row, delays, leads);
       }
       rows = next(moment, writtenAtDueTime);
     }
     for (ListedTask row : otherRows) {
-      write(sheet, row, delays);
+      write(sheet, row, delays, leads);
     }
   }
 
@@ -120,7 +127,10 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
   }
 
   private static void write(
-      SpreadsheetWriter.Sheet sheet, ListedTask row, Map<List<String>, String> delays)
+      SpreadsheetWriter.Sheet sheet,
+      ListedTask row,
+      Map<List<String>, String> delays,
+      Map<String, Officer> leads)
       throws IOException {
     sheet.row(
         row.name(),
@@ -135,6 +145,7 @@ record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter 
         row.task()
             .map(Task::review)
             .map(review -> delays.get(List.of(row.reference(), review)))
-            .orElse(""));
+            .orElse(""),
+        Optional.ofNullable(leads.get(row.reference())).map(Officer::name).orElse(""));
   }
 }

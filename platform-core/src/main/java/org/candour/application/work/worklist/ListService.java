@@ -111,6 +111,13 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
         .orElseGet(() -> new ListRows.LeftVacant(List.of(), List.of()));
   }
 
+  /** The same for the cases that no one in the business unit could then open. */
+  public ClosedToUnit closedToUnitBy(TenantUser user, List<Appointment> ending, LocalDate day) {
+    return queries
+        .read(user, request -> ClosedToUnit.by(request, ending, day))
+        .orElse(ClosedToUnit.NONE);
+  }
+
   /**
    * Returns the cases, among those the caller can access, whose subject appears to be the person
    * named in the facts.

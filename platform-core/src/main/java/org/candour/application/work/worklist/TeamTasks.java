@@ -46,6 +46,9 @@ public final class TeamTasks {
   private final Officers officers;
   private final AccessScope team;
 
+  /** Whether any case is closed to a colleague, without which no row needs checking. */
+  private final boolean anyConflict;
+
   /** The colleague who acts for each owner that the caller does not act for. */
   private final Map<String, PersonId> colleagueOf = new HashMap<>();
 
@@ -80,11 +83,13 @@ public final class TeamTasks {
       ownersLedBy(lead)
           .forEach(owner -> cases.computeIfAbsent(owner, any -> new HashSet<>()).add(led.id()));
     }
+    Set<String> closed = officers.closedToColleagues();
+    this.anyConflict = !closed.isEmpty();
     this.left =
         new AccessScope.LeftToColleagues(
             cases,
             colleagueOf.keySet().stream().filter(this::isLeft).collect(Collectors.toSet()),
-            officers.closedToColleagues(),
+            closed,
             LondonTime.endOf(request.today()).plusSeconds(1));
   }
 
@@ -165,6 +170,7 @@ public final class TeamTasks {
       return officers.of(request.person());
     }
     return Optional.ofNullable(colleagueOf.get(code))
+        .filter(colleague -> !anyConflict || officers.canOpen(colleague, row.reference()))
         .flatMap(colleague -> officers.inCase(colleague, row.reference()))
         .map(
             colleague ->

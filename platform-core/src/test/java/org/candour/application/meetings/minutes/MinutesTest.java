@@ -37,7 +37,7 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.SeatTerms;
 import org.candour.domain.body.appointment.Appointment;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
@@ -572,7 +572,7 @@ class MinutesTest {
             "director",
             Optional.of("director@example.org"),
             Optional.empty(),
-            Optional.of(new CoverPeriod(new PersonId("inspector"), until.minusMonths(1), until)),
+            Optional.of(new AwayPeriod(new PersonId("inspector"), until.minusMonths(1), until)),
             Optional.empty()));
     assertThat(held.seenBy("manager").chairs().get(0).awayUntil()).contains(until);
     done(held.by("manager", toMember));

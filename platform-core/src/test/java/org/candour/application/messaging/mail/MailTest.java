@@ -39,7 +39,7 @@ import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -264,6 +264,26 @@ class MailTest {
     assertEquals(List.of(), mailsToTheOfficersCover(db, "somebody-else"));
   }
 
+  @Test
+  void a_member_of_the_unit_who_is_away_signs_no_mail(TestStore db) {
+    PanelFixture panel = withEmailAddresses(db, "director");
+    LocalDate today = LocalDate.of(2026, 1, 14);
+    for (LocalDate day : List.of(today.plusDays(1), today)) {
+      db.savePerson(
+          new PersonRow(
+              new PersonId("manager"),
+              "manager",
+              Optional.empty(),
+              Optional.of("01632 960 001"),
+              Optional.of(new AwayPeriod(Optional.empty(), day, day)),
+              Optional.empty()));
+      referred(panel, NOW);
+      List<RenderedMail> mails = sent(panel, minutes(3));
+      assertThat(mails).isNotEmpty();
+      assertEquals(!day.equals(today), mails.toString().contains("01632 960 001"), mails::toString);
+    }
+  }
+
   private static List<RenderedMail> mailsToTheOfficersCover(TestStore db, String by) {
     PanelFixture panel = withEmailAddresses(db, by);
     LocalDate today = LocalDate.of(2026, 1, 14);
@@ -273,7 +293,7 @@ class MailTest {
             "officer",
             Optional.empty(),
             Optional.empty(),
-            Optional.of(new CoverPeriod(new PersonId(by), today, today)),
+            Optional.of(new AwayPeriod(new PersonId(by), today, today)),
             Optional.empty());
     db.savePerson(away);
     String reference = referred(panel, NOW);

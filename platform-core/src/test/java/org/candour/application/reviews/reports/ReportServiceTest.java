@@ -31,7 +31,7 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PdfChecker;
 import org.candour.document.write.pdf.PdfPrinter;
-import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -511,7 +511,7 @@ class ReportServiceTest {
             "director",
             Optional.of("director@example.org"),
             Optional.empty(),
-            Optional.of(new CoverPeriod(new PersonId("nurse"), until.minusMonths(1), until)),
+            Optional.of(new AwayPeriod(new PersonId("nurse"), until.minusMonths(1), until)),
             Optional.empty()));
     db.savePerson(new PersonRow(new PersonId("nurse"), "nurse", Optional.of("nurse@example.org")));
     done(at.execute("director", new ReportCommand.ReturnReport(REVIEW, at.submit(), "Say more.")));

@@ -21,6 +21,7 @@ import org.candour.application.PanelFixture;
 import org.candour.application.RequestedReturnsFixture;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DelayCommand;
+import org.candour.application.common.command.LeadCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.store.DueRow;
@@ -172,6 +173,25 @@ class ListExportTest {
     TenantUser manager = at.user("manager");
     assertEquals(1, rows(lists.casesFile(manager, "", CaseListFilter.NONE, List.of())).size());
     assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
+  }
+
+  @Test
+  void names_each_cases_lead_officer(TestStore db) throws IOException {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(at);
+    TenantUser manager = at.user("manager");
+    ListService lists = at.casework().lists();
+    assertThat(rows(lists.dueFile(manager, ALL)))
+        .isNotEmpty()
+        .noneMatch(row -> row.contains("manager"));
+
+    var lead = new LeadCommand.SetLeadOfficer(Optional.of(manager.person()), Optional.empty());
+    done(at.casework().leads().execute(manager, reference, lead, CommandOptions.now()));
+
+    assertThat(rows(lists.dueFile(manager, ALL)))
+        .filteredOn(row -> row.contains(reference))
+        .isNotEmpty()
+        .allSatisfy(row -> assertThat(row).endsWith("manager"));
   }
 
   @Test

@@ -21,7 +21,7 @@ public record AccountPage(String roles, String agencies, List<Link> settings, Li
     List<Link> settings = new ArrayList<>();
     settings.add(
         Link.to(
-            "Your telephone number and cover",
+            "Your telephone number, time away and cover",
             base + "/people/reach?who=" + Urls.encode(caller.user().person().value())));
     settings.add(Link.to("Email settings", base + "/mail"));
     settings.add(Link.to("Your drafts", "/kept"));

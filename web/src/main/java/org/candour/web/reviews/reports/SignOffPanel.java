@@ -103,12 +103,12 @@ public record SignOffPanel(
 
   private static Optional<String> awayUntil(ReportView report, PersonId person) {
     return Optional.ofNullable(report.signerChoice().absences().get(person))
-        .map(cover -> LondonTime.format(cover.until()));
+        .map(away -> LondonTime.format(away.until()));
   }
 
   private static Optional<PersonId> coveredBy(ReportView report, PersonId standIn) {
     return report.signerChoice().absences().entrySet().stream()
-        .filter(absence -> absence.getValue().by().equals(standIn))
+        .filter(absence -> absence.getValue().by().equals(Optional.of(standIn)))
         .map(Map.Entry::getKey)
         .findFirst();
   }
