@@ -4,6 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.HoldsReviewRole;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
@@ -65,6 +70,30 @@ public record TaskOwner(String code, String name) {
   /** Returns the id of the agency, if it is one. */
   public Optional<String> agency() {
     return StepDeadline.agencyOf(code);
+  }
+
+  /**
+   * Finds the post, group or chair that it is. Posts come from appointments, because a case can
+   * follow an earlier policy whose post today's policy lacks. A post that no one has held is not
+   * found.
+   */
+  public Optional<Owner> partyIn(Owner.ResolutionContext seats) {
+    Stream<Owner> posts =
+        seats.appointments().all().stream().map(Appointment::holding).flatMap(this::holderOf);
+    Stream<Owner> groups =
+        seats.bodies().keySet().stream()
+            .flatMap(
+                body -> Stream.of(new Owner.OfBody(body, name), new Owner.ChairOf(body, name)));
+    return Stream.concat(posts, groups).filter(party -> party.code().equals(code)).findFirst();
+  }
+
+  private Stream<Owner> holderOf(Holding holding) {
+    if (holding instanceof HoldsPost held) {
+      return Stream.of(new Owner.HolderOf(held.post(), name));
+    }
+    return holding instanceof HoldsReviewRole role
+        ? Stream.of(new Owner.HolderOf(role.post(), name))
+        : Stream.empty();
   }
 
   /** Returns the name as it stands alone, such as "Business unit". */

@@ -91,16 +91,27 @@ final class TaskContacts {
   }
 
   private List<PersonId> holdersOf(TaskOwner owner) {
-    String id = owner.code().substring(owner.code().indexOf(':') + 1);
-    Owner role =
-        owner.code().startsWith("post:") ? new Owner.HolderOf(id, id) : new Owner.ChairOf(id, id);
+    Optional<Owner> role = roleOf(owner);
     Owner.ResolutionContext seats = request.seats();
     return authority
         .people()
         .filter(
             person ->
-                owner.isPerson() ? owner.is(person) : role.isHeldBy(person, authority.day(), seats))
+                owner.is(person)
+                    || role.filter(held -> held.isHeldBy(person, authority.day(), seats))
+                        .isPresent())
         .toList();
+  }
+
+  /** Finds the post or chair that answers for an owner. A group's chair answers for the group. */
+  private Optional<Owner> roleOf(TaskOwner owner) {
+    return owner
+        .partyIn(request.seats())
+        .map(
+            party ->
+                party instanceof Owner.OfBody group
+                    ? new Owner.ChairOf(group.body(), group.name())
+                    : party);
   }
 
   /** The reviewer of one review is not that of another. */
