@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -18,6 +19,10 @@ import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.deploy.fixture.Values;
 import org.candour.domain.body.appointment.AwayPeriod;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.overview.CaseOverviewBuilder;
+import org.candour.web.cases.overview.CasePage;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.jsoup.Jsoup;
@@ -112,5 +117,51 @@ class DeskHomeTest {
         .isInstanceOf(Outcome.Done.class);
 
     assertThat(week()).containsSubsequence("Tue 16 Jun", " promised").doesNotContain("1 late");
+  }
+
+  @Test
+  void gives_the_next_meeting_under_the_stage_although_a_return_is_missing() {
+    demo.run(GRACE.partnership(), DemoFixture.scriptWith(GRACE.partnership(), "Kayla Brennan"));
+    runIslasCase();
+
+    Document home = home(GRACE, Whose.MINE);
+    assertThat(home.select("tr:contains(Kayla Brennan)").text())
+        .contains("5 of 6 received", "Meeting 12 Jun");
+    assertThat(home.select("tr:contains(Isla Marchetti)").text())
+        .as("a past meeting")
+        .isNotEmpty()
+        .doesNotContain("Meeting");
+  }
+
+  @Test
+  void leads_to_a_summary_that_gives_the_author_and_contents_of_each_return() {
+    String reference =
+        demo.run(GRACE.partnership(), DemoFixture.scriptWith(GRACE.partnership(), "Kayla Brennan"));
+    CaseView view = demo.view(GRACE, reference);
+    CasePage page =
+        new CaseOverviewBuilder(view)
+            .page(
+                true,
+                null,
+                new ReturnsPageBuilder(view, Map.of(), Map.of(), true),
+                Optional.empty());
+
+    List<String> rows =
+        Jsoup.parse(
+                RenderedPages.render("cases/case.vm", CaseHeader.page(view.caller(), "Case"), page))
+            .select(".cd-table--returns tbody tr")
+            .eachText();
+
+    assertThat(rows)
+        .filteredOn(row -> row.contains("Ruth Kessler"))
+        .singleElement()
+        .asString()
+        .contains("5 events, 1 file");
+    assertThat(rows)
+        .filteredOn(row -> row.contains("Owen Pritchard"))
+        .singleElement()
+        .asString()
+        .contains("Nil return")
+        .doesNotContain("event", "file");
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.common.store.files.FileRow;
@@ -128,19 +129,31 @@ public record FileView(
       boolean ofLog) {
     Map<Long, KnownEntry> validEntries =
         Journal.of(journal).known().stream()
-            .filter(known -> known.isActive() && known.event().attachedFile().isPresent())
-            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+            .filter(FileView::isReadableFile)
             .filter(known -> (known.event() instanceof LogEvent) == ofLog)
             .collect(Collectors.toMap(KnownEntry::sequence, known -> known));
-    Set<Long> replaced = new HashSet<>();
-    validEntries.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
     Set<Long> restricted = RestrictedContent.in(journal).sequences();
-    return validEntries.values().stream()
-        .filter(known -> !replaced.contains(known.sequence()))
+    return current(validEntries.values().stream()).stream()
         .sorted((a, b) -> Long.compare(b.sequence(), a.sequence()))
         .map(known -> of(known, rows, request, earlier(known, validEntries, rows, request)))
         .map(file -> restricted.contains(file.sequence()) ? file.markedRestricted() : file)
         .toList();
+  }
+
+  /**
+   * Returns those of these entries that attach the latest version of a file that is not withheld.
+   */
+  public static List<KnownEntry> current(Stream<KnownEntry> entries) {
+    List<KnownEntry> files = entries.filter(FileView::isReadableFile).toList();
+    Set<Long> replaced = new HashSet<>();
+    files.forEach(known -> file(known).replaces().ifPresent(replaced::add));
+    return files.stream().filter(known -> !replaced.contains(known.sequence())).toList();
+  }
+
+  private static boolean isReadableFile(KnownEntry known) {
+    return known.isActive()
+        && known.event().attachedFile().isPresent()
+        && known.event().answers().containsKey(AttachedFile.NAME);
   }
 
   /** The mark is in the name, so that it appears in every list, pack and download. */

@@ -19,7 +19,6 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonNames;
@@ -199,17 +198,45 @@ public record ReceivedReturn(
         && of.step().byAgency().getOrDefault(of.agency(), "").isEmpty();
   }
 
+  /** Counts the entries of its chronologies that the user may read. */
+  public int eventCount() {
+    return answers.stream().mapToInt(answer -> answer.events().size()).sum();
+  }
+
+  /**
+   * Counts the files that the user may see, without their earlier versions. It needs no stored
+   * file.
+   */
+  public int fileCount() {
+    return FileView.current(of.entries(Journal.of(view.history()))).size();
+  }
+
+  /** Names who sent it or, if that is not known, who recorded it. */
+  public String author() {
+    return sender().orElse(isReported() ? "Recorded by " + recorder() : recorder());
+  }
+
+  private Optional<String> sender() {
+    return upload(view, entry).flatMap(upload -> upload.text(ReturnEvent.ReturnUploaded.SENDER));
+  }
+
+  private String recorder() {
+    return PersonNames.nameOf(view.names(), entry.entry().metadata().by().person());
+  }
+
+  private boolean isReported() {
+    return entry.entry().metadata().basis() == EntryBasis.REPORT;
+  }
+
   /** Says who sent it and when. */
   public String provenance() {
-    EntryMetadata metadata = entry.entry().metadata();
-    String name = PersonNames.nameOf(view.names(), metadata.by().person());
+    String name = recorder();
     String day = LondonTime.format(entry.happened().day());
-    Optional<String> sender =
-        upload(view, entry).flatMap(upload -> upload.text(ReturnEvent.ReturnUploaded.SENDER));
+    Optional<String> sender = sender();
     if (sender.isPresent()) {
       return "Sent by " + sender.get() + " on " + day + " and uploaded by " + name + ".";
     }
-    return metadata.basis() == EntryBasis.REPORT
+    return isReported()
         ? "Received on " + day + " and recorded by " + name + "."
         : "Sent by " + name + " on " + day + ".";
   }

@@ -14,6 +14,8 @@ import org.candour.web.common.Link;
  * @param detail the due date, how late it is, or the date received or closed
  * @param note the answer given, why it was closed, or when the agency was last reminded
  * @param warning the answers that are not those that the policy needs; may be empty
+ * @param author who sent it; empty until it is received
+ * @param contents how many events and files it has; may be empty
  */
 public record ReturnRow(
     String agency,
@@ -27,6 +29,8 @@ public record ReturnRow(
     String detail,
     String note,
     String warning,
+    String author,
+    String contents,
     Actions actions) {
 
   /**

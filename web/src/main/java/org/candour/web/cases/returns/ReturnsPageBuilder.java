@@ -204,20 +204,27 @@ public record ReturnsPageBuilder(
 
   private String summary(ReceivedReturn sent) {
     List<String> parts = new ArrayList<>(List.of(brief(sent.entry().happened().day())));
-    int events = sent.answers().stream().mapToInt(answer -> answer.events().size()).sum();
     if (sent.hasFoundInformation()) {
       parts.add("nil return, then found information");
     } else if (sent.of().status() == AgencyReturn.Status.NIL_RETURN) {
       parts.add(sent.isUnconfirmed() ? "unconfirmed nil return" : "nil return");
     }
-    if (events > 0) {
-      parts.add(Plural.count(events, "event"));
-    }
-    if (!sent.files().isEmpty()) {
-      parts.add(Plural.count(sent.files().size(), "file"));
-    }
+    parts.addAll(counts(sent));
     String warning = departures(sent.of());
     return String.join(", ", parts) + (warning.isEmpty() ? "" : ". " + warning);
+  }
+
+  private static List<String> counts(ReceivedReturn sent) {
+    List<String> counts = new ArrayList<>();
+    int events = sent.eventCount();
+    int files = sent.fileCount();
+    if (events > 0) {
+      counts.add(Plural.count(events, "event"));
+    }
+    if (files > 0) {
+      counts.add(Plural.count(files, "file"));
+    }
+    return counts;
   }
 
   /** Quotes each answer that the reader may see, and that is not the one that the policy needs. */
@@ -293,6 +300,7 @@ public record ReturnsPageBuilder(
     } else {
       note = asked.map(day -> "Asked for " + brief(day)).orElseGet(() -> lastContact(of));
     }
+    Optional<ReceivedReturn> sent = ReceivedReturn.of(view, of, List.of());
     return new ReturnRow(
         of.agency(),
         name(of),
@@ -307,6 +315,8 @@ public record ReturnsPageBuilder(
             .orElseGet(() -> due(of)),
         note,
         departures(of),
+        sent.map(ReceivedReturn::author).orElse(""),
+        sent.map(received -> String.join(", ", counts(received))).orElse(""),
         actions(of, closure));
   }
 

@@ -2,6 +2,7 @@ package org.candour.web.work.worklist;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
   /**
    * One review.
    *
-   * @param fact its delay, or else its outstanding returns, or else its next meeting; may be empty
+   * @param facts its delay, or else its missing returns and its next meeting
    * @param clock its clock, if one is running
    * @param taskOverdue whether it is overdue although its clock does not show that
    * @param nationalDue the earlier national date of a late referral; empty otherwise
@@ -46,7 +47,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
       String type,
       String stage,
       boolean delayed,
-      String fact,
+      List<String> facts,
       List<Clock> clock,
       boolean taskOverdue,
       String nationalDue,
@@ -103,7 +104,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
         progress.nameOr(review.typeName()),
         progress.stageLabel(),
         delay.isPresent(),
-        delay.orElseGet(() -> awaited(review, today)),
+        delay.map(List::of).orElseGet(() -> awaited(review, today)),
         review
             .clock()
             .map(reading -> clock(reading, review.localDueBefore(), delay.isPresent(), view.now()))
@@ -136,17 +137,19 @@ public record ReviewTable(String heading, String note, String allCases, List<Row
         .orElse(new Lead("", ""));
   }
 
-  private static String awaited(LiveReviews.Review review, LocalDate today) {
+  /** A return may never come, so a missing one must not hide the meeting. */
+  private static List<String> awaited(LiveReviews.Review review, LocalDate today) {
     ReviewProgressRow progress = review.progress();
+    List<String> facts = new ArrayList<>();
     if (progress.returnsReceived() < progress.returnsRequested()) {
-      return progress.returnsReceived() + " of " + progress.returnsRequested() + " received";
+      facts.add(progress.returnsReceived() + " of " + progress.returnsRequested() + " received");
     }
-    return review
+    review
         .meeting()
         .map(meeting -> meeting.starts().day())
         .filter(day -> !day.isBefore(today))
-        .map(day -> "Meeting " + CaseDates.brief(day, today))
-        .orElse("");
+        .ifPresent(day -> facts.add("Meeting " + CaseDates.brief(day, today)));
+    return facts;
   }
 
   private static Clock clock(
