@@ -981,6 +981,36 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
+  /partnerships/{partnership}/cases/{reference}/log/to-do:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: changeToDo
+      tags: [cases]
+      summary: Give a to-do another person or date
+      description: >
+        For anyone in the business unit. What you leave out stays as it is. Change a private to-do with `savePrivateNote`.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ToDoChange" }
+            example: { place: 13, due: "2027-01-21" }
+      responses:
+        "200":
+          description: The first page of the updated log.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Log" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/log/done:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -4008,6 +4038,7 @@ components:
       x-record: org.candour.api.cases.log.LogResponse$EntryResponse
       properties:
         promised: { description: "The date that was promised in a call that chased a task." }
+        toDo: { description: "If its entry is withdrawn, an open to-do is listed as a note that has no text." }
         corrections: { description: "The last correction by each person who corrected the entry, oldest first. Absent if no one has." }
     LogCorrection:
       x-record: org.candour.api.cases.log.LogResponse$CorrectionResponse
@@ -4052,6 +4083,14 @@ components:
       properties:
         place: { type: integer, format: int64, minimum: 1, description: The place of the entry. }
         pinned: { type: boolean, default: true }
+    ToDoChange:
+      type: object
+      required: [place]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64, minimum: 1, description: "The place of the to-do, which a change does not alter." }
+        person: { type: string, description: Someone in the business unit who can open the case. }
+        due: { type: string, format: date, description: Today or a later date. }
     ToDoPlace:
       type: object
       required: [place]
@@ -4076,6 +4115,8 @@ components:
       x-record: org.candour.api.cases.notes.SharedNotesResource$SharedNotesResponse
     SharedNote:
       x-record: org.candour.api.cases.notes.SharedNotesResource$SharedNotesResponse$NoteResponse
+      properties:
+        corrections: { description: "The last correction by each person who corrected the note, oldest first. Absent if no one has." }
     SharedNoteEntry:
       type: object
       required: [text]

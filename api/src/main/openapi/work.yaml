@@ -356,6 +356,7 @@ components:
       properties:
         tasks: { type: array, minItems: 1, maxItems: 50, items: { type: string, maxLength: 200 }, description: The ids from `listWaitingTasks`. }
         with: { type: string, maxLength: 200, description: "Who it was with. The default is the task's contact." }
+        "on": { type: string, format: date, description: "The day of the call. The default is today. It cannot be in the future, or before a case's task began." }
         text: { type: string, maxLength: 20000, description: "What was said. Required if any task has a case, and refused if none has." }
         promised: { type: string, format: date, description: "Today or a later date. A call without one takes back any earlier promise." }
     Work:

@@ -259,8 +259,9 @@ class CaseEntryDescriptionsTest {
       153 To-do set for Mo Field | It is due on 20 March 2026.
       154 To-do done | It was set in entry 153.
       155 Mo Field became the lead officer
-      156 Task chased by a call | It was promised for 20 March 2026. Only the business unit can read this.
+      156 Task chased by a call | The call was on 1 March 2026. It was promised for 20 March 2026. Only the business unit can read this.
       157 File left out of packs | It was attached in entry 4.
+      158 To-do changed | It was set in entry 153, and is now for Mo Field. It is due on 23 March 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -496,15 +497,17 @@ class CaseEntryDescriptionsTest {
         new LogEvent.LogEntryAdded(Map.of()),
         new LogEvent.LogFileAttached(150, true, AttachedFile.withheld(), Map.of()),
         new LogEvent.LogEntryPinned(150, true),
-        new LogEvent.ToDoSet(150, MO, LocalDate.of(2026, 3, 20), Map.of()),
+        new LogEvent.ToDoSet(150, MO, LocalDate.of(2026, 3, 20), Optional.empty(), Map.of()),
         new LogEvent.ToDoClosed(153),
         new LeadEvent.LeadOfficerSet(Optional.of(MO)),
         new LogEvent.TaskChased(
             "review-1/facts/agency:police",
             true,
+            Optional.of(LocalDate.of(2026, 3, 1)),
             Optional.of(LocalDate.of(2026, 3, 20)),
             Optional.of(150L)),
-        new FileEvent.FilePackChoiceMade(4, false));
+        new FileEvent.FilePackChoiceMade(4, false),
+        new LogEvent.ToDoSet(150, MO, LocalDate.of(2026, 3, 23), Optional.of(153L), Map.of()));
   }
 
   private static Sitting sitting() {

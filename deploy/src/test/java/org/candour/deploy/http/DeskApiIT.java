@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -149,6 +153,120 @@ class DeskApiIT extends AbstractHttpTestCase {
                 assertThat(grace.get(link.replaceFirst("#.*", "")).status())
                     .as(link)
                     .isLessThan(400));
+  }
+
+  @Test
+  void a_to_do_is_changed_from_the_log_or_the_api_and_outlasts_its_call() {
+    String aCase = child(grace, "Perpetua Lark");
+    String log = page(aCase) + "/log";
+    LocalDate due = TestClock.today().plusDays(2);
+    String call =
+        "{'kind': 'call', 'with': 'Asha', 'text': 'Rang.', 'toDo': {'what': 'Ring back', 'due': '%s'}}";
+    JsonNode entry =
+        done(grace, aCase + "/log", call.formatted(TestClock.today())).json().at("/entries/0");
+    String form = html(grace.get(log)).select("a:contains(Change person or date)").attr("href");
+    Document shown = html(grace.get(form));
+
+    String move = "{'place': %s, 'due': '%s'}".formatted(entry.at("/toDo/place"), due);
+    valid("Log", done(martin, aCase + "/log/to-do", move));
+    assertSays(
+        422,
+        "Select someone in the business unit",
+        submit(grace, form, shown, "to-do-owner", "imran-qureshi"));
+    assertThat(submit(grace, form, shown, "to-do-owner", "martin-ellery").status()).isEqualTo(303);
+
+    JsonNode toDo = grace.api("GET", aCase + "/log", "").json().at("/entries/0/toDo");
+    assertThat(toDo.path("person").asText()).isEqualTo("martin-ellery");
+    assertThat(toDo.path("due").asText()).as("a colleague’s change").isEqualTo(due.toString());
+    assertThat(scrutineer.get(form).body()).doesNotContain("Ring back");
+    assertThat(scrutineer.api("POST", aCase + "/log/to-do", move).status()).isEqualTo(403);
+
+    String withdraw = page(aCase) + "/history/" + entry.path("place") + "/correct";
+    Document check = html(grace.get(withdraw + "?field=withdrawn"));
+    assertThat(check.text()).contains("The to-do “Ring back” will stay in the log");
+    assertThat(submit(grace, withdraw, check, "stage", "send").status()).isEqualTo(303);
+    assertThat(html(grace.get(log)).select(".cd-rows--log").text())
+        .contains("To-do from a withdrawn entry", "Ring back", "Mark as done")
+        .doesNotContain("Asha", "Pin");
+  }
+
+  @Test
+  void a_call_can_be_dated_yesterday_but_not_tomorrow() {
+    String aCase = caseWithAnAction();
+    String task = owed(aCase).path("id").asText();
+    String form = page(MK) + "/waiting/call?task=" + task;
+    LocalDate today = TestClock.today();
+    Document shown = html(grace.get(form));
+    assertThat(shown.select("[name=log-day-day]").val()).isEqualTo("" + today.getDayOfMonth());
+
+    RawHttpResponse early =
+        submit(
+            grace,
+            form,
+            shown,
+            "said-1",
+            "Tarn.",
+            "log-day-day",
+            "1",
+            "log-day-year",
+            "" + (today.getYear() + 1));
+    assertSays(422, "The date must be today or in the past", early);
+    assertThat(early.body()).contains("Tarn.");
+    String call = "{'tasks': ['%s'], 'text': 'Fell.', 'on': '%s', 'promised': '%s'}";
+    done(grace, MK + "/waiting/calls", call.formatted(task, today.minusDays(1), today));
+
+    JsonNode entry = grace.api("GET", aCase + "/log", "").json().at("/entries/0");
+    assertThat(entry.path("on").asText()).isEqualTo(today.minusDays(1).toString());
+    assertThat(
+            grace
+                .get(page(aCase) + "/history/" + entry.path("place") + "/correct?field=withdrawn")
+                .body())
+        .contains("will be withdrawn with the call");
+  }
+
+  @Test
+  void a_shared_note_names_who_corrected_it_as_the_log_does() {
+    String aCase = child(grace, "Ines Thackeray");
+    JsonNode note =
+        done(grace, aCase + "/shared-notes", "{'text': 'Monday.'}").json().at("/notes/0");
+    String form = page(aCase) + "/history/" + note.path("place") + "/correct";
+    Document shown = html(martin.get(form + "?field=note-text"));
+    assertThat(note.has("corrections")).isFalse();
+
+    assertThat(submit(martin, form, shown, "value-note-text", "Tuesday.", "stage", "send").status())
+        .isEqualTo(303);
+
+    JsonNode corrections =
+        valid("SharedNotes", grace.api("GET", aCase + "/shared-notes", ""))
+            .at("/notes/0/corrections");
+    assertThat(corrections.findValuesAsText("by")).containsExactly("Martin Ellery");
+    assertThat(corrections)
+        .isEqualTo(grace.api("GET", aCase + "/log", "").json().at("/entries/0/corrections"));
+  }
+
+  private static Document html(RawHttpResponse page) {
+    return Jsoup.parse(page.body());
+  }
+
+  /** Posts the page's form as it was shown, apart from these names and values. */
+  private static RawHttpResponse submit(
+      RawHttpUser user, String address, Document shown, String... changed) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    shown
+        .select("main form")
+        .forms()
+        .get(0)
+        .formData()
+        .forEach(field -> fields.put(field.key(), field.value()));
+    fields.remove("csrf");
+    for (int index = 0; index < changed.length; index += 2) {
+      fields.put(changed[index], changed[index + 1]);
+    }
+    return user.post(
+        address,
+        fields.entrySet().stream()
+            .flatMap(field -> Stream.of(field.getKey(), field.getValue()))
+            .toArray(String[]::new));
   }
 
   private String caseWithAnAction() {

@@ -61,9 +61,19 @@ public sealed interface LogEvent extends JournalEvent {
   @Stored("log-entry-pinned")
   record LogEntryPinned(long entry, boolean pinned) implements LogEvent {}
 
-  /** A member of the business unit was given a to-do, which belongs to an entry. */
+  /**
+   * A member of the business unit was given a to-do, which belongs to an entry.
+   *
+   * @param changes the entry that first set the to-do, if this one only gives it another owner or
+   *     date. Its text stays in that entry
+   */
   @Stored("to-do-set")
-  record ToDoSet(long entry, PersonId owner, LocalDate dueOn, Map<String, Value> answers)
+  record ToDoSet(
+      long entry,
+      PersonId owner,
+      LocalDate dueOn,
+      Optional<Long> changes,
+      Map<String, Value> answers)
       implements LogEvent {
     /** The answer key for what is to be done. */
     public static final String WHAT = "to-do-what";
@@ -83,11 +93,17 @@ public sealed interface LogEvent extends JournalEvent {
    *
    * @param task the task's code
    * @param called whether it was a call, rather than a reminder by email
+   * @param day the day of the call; empty if it was on the day that this was recorded
    * @param promised the day by which its owner said that it would be done. It moves no deadline
    * @param entry the entry of the log that holds what was said
    */
   @Stored("task-chased")
-  record TaskChased(String task, boolean called, Optional<LocalDate> promised, Optional<Long> entry)
+  record TaskChased(
+      String task,
+      boolean called,
+      Optional<LocalDate> day,
+      Optional<LocalDate> promised,
+      Optional<Long> entry)
       implements LogEvent {
     /** The field that a refusal about the promised date names. */
     public static final String PROMISED = "promised";

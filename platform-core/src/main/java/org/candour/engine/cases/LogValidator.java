@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.rule.Reason;
@@ -29,14 +30,14 @@ record LogValidator(CaseContext context, CaseFile caseFile, ValidationResult res
       requireEntry(log, pin.entry());
     } else if (event instanceof LogEvent.TaskChased chased) {
       chased.entry().ifPresent(entry -> requireEntry(log, entry));
-      result.addViolation(LogContent.problemOfPromise(chased.promised(), today(context)));
+      LogContent.problemsOfChase(chased, today(context)).forEach(result::addViolation);
     } else if (event instanceof LogEvent.ToDoSet toDo) {
-      validateToDo(toDo, log);
+      toDo.changes()
+          .ifPresentOrElse(
+              first -> validateChange(toDo, log.openToDo(first)), () -> validateToDo(toDo, log));
     } else if (event instanceof LogEvent.ToDoClosed closed
-        && log.toDos().stream()
-            .noneMatch(toDo -> toDo.set().sequence() == closed.toDo() && !toDo.done())) {
-      result.addViolation(
-          Reason.integrity("place", "That to-do is already done, or was withdrawn."));
+        && log.openToDo(closed.toDo()).isEmpty()) {
+      result.addViolation(LogContent.TO_DO_NOT_OPEN);
     }
   }
 
@@ -59,6 +60,24 @@ record LogValidator(CaseContext context, CaseFile caseFile, ValidationResult res
     requireEntry(log, toDo.entry());
     LogContent.problemsOfToDo(toDo.textOf(LogEvent.ToDoSet.WHAT), toDo.dueOn(), today(context))
         .forEach(result::addViolation);
+    requireOwnerInUnit(toDo);
+  }
+
+  /** Only what changes is checked, so an overdue to-do can be handed over with its date. */
+  private void validateChange(LogEvent.ToDoSet change, Optional<CaseLog.ToDo> before) {
+    if (before.isEmpty()) {
+      result.addViolation(LogContent.TO_DO_NOT_OPEN);
+      return;
+    }
+    if (!change.dueOn().equals(before.get().dueOn())) {
+      result.addViolation(LogContent.problemOfDue(change.dueOn(), today(context)));
+    }
+    if (!change.owner().equals(before.get().owner())) {
+      requireOwnerInUnit(change);
+    }
+  }
+
+  private void requireOwnerInUnit(LogEvent.ToDoSet toDo) {
     if (!context.authority().isBusinessUnit(toDo.owner())) {
       result.addViolation(LogContent.UNAVAILABLE_OWNER);
     }

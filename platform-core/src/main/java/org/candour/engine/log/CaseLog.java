@@ -2,6 +2,7 @@ package org.candour.engine.log;
 
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -17,11 +19,18 @@ public record CaseLog(Journal journal) {
   /**
    * A to-do.
    *
-   * @param set the entry that set it, with any correction applied
+   * @param set the entry that first set it, with any correction applied
+   * @param owner its owner after any change
+   * @param dueOn its date after any change
    */
-  public record ToDo(KnownEntry set, boolean done) {
-    public LogEvent.ToDoSet event() {
-      return (LogEvent.ToDoSet) set.event();
+  public record ToDo(KnownEntry set, PersonId owner, LocalDate dueOn, boolean done) {
+    /** Returns the entry of the log that it belongs to. */
+    public long entry() {
+      return ((LogEvent.ToDoSet) set.event()).entry();
+    }
+
+    public String what() {
+      return set.event().displayTextOf(LogEvent.ToDoSet.WHAT);
     }
   }
 
@@ -61,17 +70,33 @@ public record CaseLog(Journal journal) {
     return byCall;
   }
 
-  /** Returns the to-dos in the order set. Withdrawing an entry withdraws its to-do. */
+  /** Returns the to-dos in the order set. A to-do remains if its entry is withdrawn. */
   public List<ToDo> toDos() {
     Set<Long> closed =
         journal
             .active(LogEvent.ToDoClosed.class)
             .map(LogEvent.ToDoClosed::toDo)
             .collect(Collectors.toSet());
-    return journal
-        .activeEntries(LogEvent.ToDoSet.class)
-        .map(set -> new ToDo(set, closed.contains(set.sequence())))
-        .filter(toDo -> entry(toDo.event().entry()).isPresent())
-        .toList();
+    Map<Long, ToDo> toDos = new LinkedHashMap<>();
+    for (KnownEntry known : journal.activeEntries(LogEvent.ToDoSet.class).toList()) {
+      LogEvent.ToDoSet set = (LogEvent.ToDoSet) known.event();
+      if (set.changes().isPresent()) {
+        toDos.computeIfPresent(
+            set.changes().get(),
+            (first, toDo) -> new ToDo(toDo.set(), set.owner(), set.dueOn(), toDo.done()));
+      } else {
+        toDos.put(
+            known.sequence(),
+            new ToDo(known, set.owner(), set.dueOn(), closed.contains(known.sequence())));
+      }
+    }
+    return List.copyOf(toDos.values());
+  }
+
+  /** Finds the to-do that an entry first set, unless it is done. */
+  public Optional<ToDo> openToDo(long sequence) {
+    return toDos().stream()
+        .filter(toDo -> toDo.set().sequence() == sequence && !toDo.done())
+        .findFirst();
   }
 }

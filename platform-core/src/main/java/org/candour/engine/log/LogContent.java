@@ -25,18 +25,19 @@ public record LogContent(Map<String, Value> answers) {
   public static final Reason UNAVAILABLE_OWNER =
       Reason.input(TO_DO_OWNER, "Select someone in the business unit who can open this case.");
 
+  public static final Reason TO_DO_NOT_OPEN =
+      Reason.integrity("place", "That to-do is already done, or was withdrawn.");
+
   public List<Reason> problems(LocalDate today) {
     List<Reason> problems = new ArrayList<>();
     Stream.of(LogEvent.CALL_WITH, LogEvent.EMAIL_WITH)
         .filter(answers::containsKey)
         .map(key -> answers.getOrDefault(key, new Value.Nil()).displayText())
         .forEach(with -> line(WITH, with, "Enter who it was with.").ifPresent(problems::add));
-    if (Optional.ofNullable(answers.get(LogEvent.DAY))
+    Optional.ofNullable(answers.get(LogEvent.DAY))
         .flatMap(Value::moment)
-        .filter(when -> when.day().isAfter(today))
-        .isPresent()) {
-      problems.add(Reason.input(LogEvent.DAY, "The date must be today or in the past."));
-    }
+        .flatMap(when -> problemOfDay(when.day(), today))
+        .ifPresent(problems::add);
 
     Optional<Reason> text =
         answers.containsKey(LogEvent.FROM)
@@ -52,13 +53,30 @@ public record LogContent(Map<String, Value> answers) {
   public static List<Reason> problemsOfToDo(String what, LocalDate due, LocalDate today) {
     List<Reason> problems = new ArrayList<>();
     line(LogEvent.ToDoSet.WHAT, what, "Enter what needs to be done.").ifPresent(problems::add);
-    if (DueDates.hasPassed(due, today)) {
-      problems.add(Reason.input(TO_DO_DUE, "The to-do’s date must be today or in the future."));
-    }
+    problemOfDue(due, today).ifPresent(problems::add);
     return problems;
   }
 
-  public static Optional<Reason> problemOfPromise(Optional<LocalDate> promised, LocalDate today) {
+  public static Optional<Reason> problemOfDue(LocalDate due, LocalDate today) {
+    return DueDates.hasPassed(due, today)
+        ? Optional.of(Reason.input(TO_DO_DUE, "The to-do’s date must be today or in the future."))
+        : Optional.empty();
+  }
+
+  public static List<Reason> problemsOfChase(LogEvent.TaskChased chased, LocalDate today) {
+    return Stream.concat(
+            chased.day().flatMap(day -> problemOfDay(day, today)).stream(),
+            problemOfPromise(chased.promised(), today).stream())
+        .toList();
+  }
+
+  private static Optional<Reason> problemOfDay(LocalDate day, LocalDate today) {
+    return day.isAfter(today)
+        ? Optional.of(Reason.input(LogEvent.DAY, "The date must be today or in the past."))
+        : Optional.empty();
+  }
+
+  private static Optional<Reason> problemOfPromise(Optional<LocalDate> promised, LocalDate today) {
     return promised
         .filter(day -> DueDates.hasPassed(day, today))
         .map(

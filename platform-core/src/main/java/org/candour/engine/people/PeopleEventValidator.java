@@ -62,9 +62,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
       if (!context.isBusinessUnit()) {
         result.addViolation(Reason.authority("Only the business unit can chase a task."));
       }
-      result.addViolation(
-          LogContent.problemOfPromise(
-              chased.promised(), LondonTime.dayOf(context.proposal().now())));
+      LogContent.problemsOfChase(chased, LondonTime.dayOf(context.proposal().now()))
+          .forEach(result::addViolation);
     } else if (event instanceof HistoryEvent history) {
       validateHistory(history);
     } else if (event instanceof WebhookSwitched) {

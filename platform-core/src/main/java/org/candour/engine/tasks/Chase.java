@@ -1,10 +1,12 @@
 package org.candour.engine.tasks;
 
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -13,6 +15,7 @@ import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.DueDates;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.validation.Journal;
@@ -31,10 +34,13 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
     Map<String, Chase> chases = new TreeMap<>();
     journal
         .active()
-        .forEach(
+        .flatMap(
             known ->
                 tasksOf(known.event(), journal, plan)
-                    .forEach(task -> chases.merge(task, of(known), Chase::then)));
+                    .map(task -> Map.entry(task, of(known, journal))))
+        // A call can be recorded after a chase that followed it.
+        .sorted(Map.Entry.comparingByValue(Comparator.comparing(Chase::day)))
+        .forEachOrdered(chase -> chases.merge(chase.getKey(), chase.getValue(), Chase::then));
     return chases;
   }
 
@@ -64,12 +70,23 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
     return Task.code(review, step, new Owner.OfAgency(agency, "").code());
   }
 
-  private static Chase of(KnownEntry known) {
+  private static Chase of(KnownEntry known, Journal journal) {
     LocalDate day = LondonTime.dayOf(known.entry().metadata().recorded());
     String by = known.entry().metadata().by().person().value();
     return known.event() instanceof LogEvent.TaskChased chased
-        ? new Chase(day, by, chased.called(), chased.promised())
+        ? new Chase(dayOfCall(chased, journal).orElse(day), by, chased.called(), chased.promised())
         : new Chase(day, by, false, Optional.empty());
+  }
+
+  /** The call's entry in the log comes first, because its date can be corrected. */
+  private static Optional<LocalDate> dayOfCall(LogEvent.TaskChased chased, Journal journal) {
+    return chased
+        .entry()
+        .flatMap(journal::find)
+        .map(call -> call.event().answers().get(LogEvent.DAY))
+        .flatMap(Value::moment)
+        .map(EventTime::day)
+        .or(chased::day);
   }
 
   /** A reminder leaves a promise standing. A call replaces it, or takes it back. */

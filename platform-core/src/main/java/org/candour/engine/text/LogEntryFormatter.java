@@ -16,14 +16,21 @@ record LogEntryFormatter(CaseNames names) {
           "Entry " + pin.entry() + (pin.pinned() ? " pinned as “Where we are”" : " unpinned"));
     }
     if (event instanceof LogEvent.ToDoSet toDo) {
+      String owner = names.people().apply(toDo.owner());
       return EntryText.of(
-          "To-do set for " + names.people().apply(toDo.owner()),
-          "It is due on " + LondonTime.format(toDo.dueOn()) + ".");
+          toDo.changes().isPresent() ? "To-do changed" : "To-do set for " + owner,
+          toDo.changes()
+                  .map(first -> "It was set in entry " + first + ", and is now for " + owner + ". ")
+                  .orElse("")
+              + "It is due on "
+              + LondonTime.format(toDo.dueOn())
+              + ".");
     }
     if (event instanceof LogEvent.TaskChased chased) {
       return EntryText.of(
           chased.called() ? "Task chased by a call" : "Reminder of a task sent",
-          chased
+          chased.day().map(day -> "The call was on " + LondonTime.format(day) + ". ").orElse("")
+              + chased
                   .promised()
                   .map(day -> "It was promised for " + LondonTime.format(day) + ". ")
                   .orElse("")

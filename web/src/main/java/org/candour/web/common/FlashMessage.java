@@ -168,6 +168,7 @@ public enum FlashMessage {
   LOG_UNPINNED("The entry is no longer pinned."),
   LOG_FILE_COPIED("The attachment has been added to the case’s papers."),
   LEAD_SAVED("The lead officer has been saved."),
+  TO_DO_CHANGED("The to-do has been saved."),
   TO_DO_DONE("The to-do is marked as done."),
   FILE_LEFT_OUT("The file is left out of packs that have not been sent."),
   FILE_PUT_BACK("The file will go in packs again."),

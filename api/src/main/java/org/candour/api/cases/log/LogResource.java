@@ -83,6 +83,17 @@ public class LogResource extends AbstractResource {
   }
 
   @POST
+  @Path("to-do")
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response changeToDo(JsonRequest json) {
+    return execute(
+        json,
+        new LogCommand.ChangeToDo(
+            json.sequenceNumber("place"), json.optionalPerson("person"), json.optionalDay("due")),
+        commandOptions().idempotencyKeyOnly());
+  }
+
+  @POST
   @Path("done")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response closeToDo(JsonRequest json) {

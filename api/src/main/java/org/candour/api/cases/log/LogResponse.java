@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.cases.files.AttachmentResponse;
 import org.candour.api.common.json.PagedResponse;
+import org.candour.application.cases.notes.shared.NoteCorrection;
 import org.candour.application.common.command.LogCommand;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.work.log.LogItem;
@@ -48,8 +49,7 @@ public record LogResponse(
           item.promised(),
           item.readers(),
           item.author(),
-          Optional.of(item.corrections().stream().map(CorrectionResponse::of).toList())
-              .filter(made -> !made.isEmpty()),
+          CorrectionResponse.of(item.corrections()),
           item.email().map(EmailResponse::of),
           item.toDo().map(ToDoResponse::of));
     }
@@ -57,8 +57,13 @@ public record LogResponse(
 
   /** Who corrected an entry, by name, and when. */
   public record CorrectionResponse(String by, Instant at) {
-    static CorrectionResponse of(LogItem.Correction correction) {
-      return new CorrectionResponse(correction.by(), correction.at());
+    /** The list is absent if no one has corrected the entry. */
+    public static Optional<List<CorrectionResponse>> of(List<NoteCorrection> corrections) {
+      return Optional.of(
+              corrections.stream()
+                  .map(made -> new CorrectionResponse(made.by(), made.at()))
+                  .toList())
+          .filter(made -> !made.isEmpty());
     }
   }
 

@@ -9,6 +9,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import org.candour.api.cases.log.LogResponse.CorrectionResponse;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -49,7 +51,13 @@ public class SharedNotesResource extends AbstractResource {
   public record SharedNotesResponse(List<NoteResponse> notes) implements JsonResponse {
 
     /** One note, identified by the sequence number of its entry. */
-    public record NoteResponse(long place, String text, String author, String role, Instant at) {}
+    public record NoteResponse(
+        long place,
+        String text,
+        String author,
+        String role,
+        Instant at,
+        Optional<List<CorrectionResponse>> corrections) {}
 
     static SharedNotesResponse of(CaseView view) {
       return new SharedNotesResponse(
@@ -61,7 +69,8 @@ public class SharedNotesResource extends AbstractResource {
                           note.text(),
                           note.author(),
                           note.role(),
-                          note.at()))
+                          note.at(),
+                          CorrectionResponse.of(note.corrections())))
               .toList());
     }
   }

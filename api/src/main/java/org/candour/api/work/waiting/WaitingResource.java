@@ -79,6 +79,7 @@ public class WaitingResource extends AbstractResource {
         new ChaseCommand.RecordCall(
             tasks,
             json.optionalText("with").orElse(""),
+            json.optionalDay("on"),
             Map.of(cases.isEmpty() ? "" : cases.get(0), json.optionalNarrative("text").orElse("")),
             json.optionalDay("promised")));
   }

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.TenantUser;
@@ -32,6 +33,9 @@ import org.candour.application.work.waiting.WaitingList;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.LearningFixture;
 import org.candour.document.read.table.TableReader;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.LogEvent;
+import org.candour.domain.time.OnDate;
 import org.candour.engine.tasks.Chase;
 import org.candour.engine.tasks.Task;
 import org.candour.web.common.Link;
@@ -330,5 +334,49 @@ class WaitingTest {
     assertThat(again(owed).chase()).isPresent();
     assertThat(html(true)).containsSubsequence("No contact", "Revise the rota.", "Add a contact");
     assertThat(html(false)).doesNotContain("Revise the rota.");
+  }
+
+  private static ChaseCommand callOn(LocalDate day, LocalDate promised, WaitingItem item) {
+    String reference = item.row().reference();
+    return new ChaseCommand.RecordCall(
+        List.of(item.id()),
+        "",
+        Optional.of(day),
+        Map.of(reference, reference.isEmpty() ? "" : "Zanzibar"),
+        Optional.of(promised));
+  }
+
+  @Test
+  void dates_a_call_that_is_recorded_late_and_lets_a_later_call_keep_its_promise() {
+    demo.waitDays(3);
+    demo.projectDuties(GRACE.partnership());
+    LocalDate today = demo.today();
+    WaitingItem owed = first(item -> item.task().kind() == Task.Kind.RETURN);
+    WaitingItem duty = first(item -> item.row().isFrom(ListedTask.Source.RECURRING));
+
+    for (WaitingItem item : List.of(owed, duty)) {
+      assertThat(refusal(run(callOn(today.plusDays(1), today, item))))
+          .contains("today or in the past");
+      done(run(callOn(today.minusDays(1), today.plusDays(5), item)));
+      done(run(callOn(today.minusDays(2), today, item)));
+
+      assertThat(again(item).chase())
+          .contains(
+              new Chase(today.minusDays(1), "grace-adeyemi", true, Optional.of(today.plusDays(5))));
+    }
+    assertThat(refusal(run(callOn(owed.task().timing().since().minusDays(1), today, owed))))
+        .contains("when the task began");
+    List<LogItem> calls =
+        log(GRACE, owed).stream().filter(entry -> entry.text().equals("Zanzibar")).toList();
+    assertThat(calls).map(LogItem::day).containsExactly(today.minusDays(1), today.minusDays(2));
+
+    demo.onCase(
+        GRACE,
+        owed.row().reference(),
+        new CorrectionCommand.Correct(
+            calls.get(0).sequence().orElseThrow(),
+            LogEvent.DAY,
+            new Value.Moment(new OnDate(today))));
+    assertThat(again(owed).chase().map(Chase::day)).as("after a correction").contains(today);
   }
 }

@@ -20,6 +20,7 @@ public sealed interface ChaseCommand extends Command {
    * Records a call, as an entry for the business unit in the log of each task's case.
    *
    * @param with who it was with; empty for each task's contact
+   * @param day the day of the call; empty for today
    * @param said what was said about each case, by its reference. Cases have different readers, so
    *     no words are copied from one to another
    * @param promised replaces any earlier promise, even if it is empty
@@ -27,6 +28,16 @@ public sealed interface ChaseCommand extends Command {
   @Stored("RecordCall")
   @CommandLabel("Record a call")
   record RecordCall(
-      List<String> tasks, String with, Map<String, String> said, Optional<LocalDate> promised)
-      implements ChaseCommand {}
+      List<String> tasks,
+      String with,
+      Optional<LocalDate> day,
+      Map<String, String> said,
+      Optional<LocalDate> promised)
+      implements ChaseCommand {
+    /** Records a call that was made today. */
+    public RecordCall(
+        List<String> tasks, String with, Map<String, String> said, Optional<LocalDate> promised) {
+      this(tasks, with, Optional.empty(), said, promised);
+    }
+  }
 }

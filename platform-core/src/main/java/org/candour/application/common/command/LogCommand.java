@@ -56,6 +56,12 @@ public sealed interface LogCommand extends Command {
   @CommandLabel("Pin or unpin an entry in the log")
   record PinLogEntry(long entry, boolean pinned) implements LogCommand {}
 
+  /** Gives an open to-do another owner, another date or both. What is empty stays as it is. */
+  @Stored("ChangeToDo")
+  @CommandLabel("Change a to-do")
+  record ChangeToDo(long toDo, Optional<PersonId> owner, Optional<LocalDate> dueOn)
+      implements LogCommand {}
+
   @Stored("CloseToDo")
   @CommandLabel("Mark a to-do as done")
   record CloseToDo(long toDo) implements LogCommand {}

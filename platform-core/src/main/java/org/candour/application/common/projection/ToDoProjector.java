@@ -51,8 +51,8 @@ public record ToDoProjector(CaseFile caseFile, Assessment assessment) {
     return new ToDoRepository.ToDoRow(
         set,
         text,
-        Optional.of(toDo.event().owner())
+        Optional.of(toDo.owner())
             .filter(owner -> AccessEngine.checkAccess(caseFile, assessment, owner).open()),
-        toDo.event().dueOn());
+        toDo.dueOn());
   }
 }

@@ -41,6 +41,9 @@ record LogCommandHandler(CommandContext context, RequestContext.OpenedCase opene
     if (command instanceof LogCommand.PinLogEntry pin) {
       return append(pinning(pin.entry(), pin.pinned()));
     }
+    if (command instanceof LogCommand.ChangeToDo change) {
+      return append(changing(change));
+    }
     return append(List.of(new LogEvent.ToDoClosed(((LogCommand.CloseToDo) command).toDo())));
   }
 
@@ -159,14 +162,40 @@ record LogCommandHandler(CommandContext context, RequestContext.OpenedCase opene
 
   private LogEvent.ToDoSet toDoSet(long entry, LogCommand.NewToDo toDo) {
     PersonId owner = toDo.owner().orElse(context.person());
-    if (!AccessEngine.checkAccess(opened.caseFile(), opened.assessment(), owner).open()) {
-      throw RollbackException.refused(LogContent.UNAVAILABLE_OWNER);
-    }
+    requireAccess(owner);
     return new LogEvent.ToDoSet(
         entry,
         owner,
         toDo.dueOn(),
+        Optional.empty(),
         Map.of(LogEvent.ToDoSet.WHAT, new Value.Text(TextInput.strip(toDo.what()))));
+  }
+
+  private List<JournalEvent> changing(LogCommand.ChangeToDo change) {
+    if (!context.caller().inBusinessUnit()) {
+      throw RollbackException.refused(
+          Reason.authority("Only the business unit can change a to-do."));
+    }
+
+    CaseLog.ToDo toDo =
+        new CaseLog(opened.journal().entries())
+            .openToDo(change.toDo())
+            .orElseThrow(() -> RollbackException.refused(LogContent.TO_DO_NOT_OPEN));
+    PersonId owner = change.owner().orElse(toDo.owner());
+    LocalDate dueOn = change.dueOn().orElse(toDo.dueOn());
+    if (!owner.equals(toDo.owner())) {
+      requireAccess(owner);
+    } else if (dueOn.equals(toDo.dueOn())) {
+      return List.of();
+    }
+    return List.of(
+        new LogEvent.ToDoSet(toDo.entry(), owner, dueOn, Optional.of(change.toDo()), Map.of()));
+  }
+
+  private void requireAccess(PersonId owner) {
+    if (!AccessEngine.checkAccess(opened.caseFile(), opened.assessment(), owner).open()) {
+      throw RollbackException.refused(LogContent.UNAVAILABLE_OWNER);
+    }
   }
 
   /** A private note is only text, so it begins with who and when. A to-do needs no note. */

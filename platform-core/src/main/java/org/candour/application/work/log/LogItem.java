@@ -2,7 +2,6 @@ package org.candour.application.work.log;
 
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.notes.shared.NoteCorrection;
 import org.candour.application.common.command.LogCommand;
 import org.candour.application.common.lists.PrivateNote;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LogEvent;
@@ -26,17 +25,17 @@ import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.log.CaseLog;
-import org.candour.engine.text.CorrectedEntry;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * One call, email or note, as its reader sees it.
+ * One call, email or note, as its reader sees it. An open to-do whose entry was withdrawn is an
+ * item of its own.
  *
  * @param entry the entry that added it; empty for a private note
  * @param note the id of a private note; otherwise empty
  * @param with who it was with or, for a saved email, its sender; empty for a note
- * @param text what was typed, which a saved email or a private to-do need not have
+ * @param text what was typed, which a saved email or a to-do by itself need not have
  * @param promised the date that was promised in a call that chased a task
  * @param corrections the last correction by each person who corrected it, oldest first
  */
@@ -51,13 +50,10 @@ public record LogItem(
     Optional<LocalDate> promised,
     LogCommand.Readers readers,
     String author,
-    List<Correction> corrections,
+    List<NoteCorrection> corrections,
     boolean pinned,
     Optional<Email> email,
     Optional<ToDo> toDo) {
-  /** Who corrected an entry, by name, and when. */
-  public record Correction(String by, Instant at) {}
-
   /**
    * What was read from a saved email.
    *
@@ -99,14 +95,13 @@ public record LogItem(
   /**
    * What entries need from the rest of their case, which is found once for a whole log.
    *
-   * @param corrected the entries that have been corrected
    * @param papers the hashes of the case's general files
    */
   record Lookup(
       CaseView view,
       Journal journal,
       Map<Long, LocalDate> promises,
-      Set<Long> corrected,
+      Map<Long, List<NoteCorrection>> corrections,
       Set<String> papers) {
     static Lookup in(CaseView view) {
       Journal journal = Journal.of(view.history());
@@ -114,11 +109,7 @@ public record LogItem(
           view,
           journal,
           new CaseLog(journal).promises(),
-          journal.stream()
-              .map(JournalEntry::event)
-              .filter(Corrected.class::isInstance)
-              .map(correction -> ((Corrected) correction).sequence())
-              .collect(Collectors.toSet()),
+          NoteCorrection.byEntry(view),
           FileView.generalHashes(journal));
     }
   }
@@ -143,7 +134,7 @@ public record LogItem(
             ? LogCommand.Readers.WHOLE_CASE
             : LogCommand.Readers.BUSINESS_UNIT,
         PersonNames.nameOf(view.names(), known.entry().metadata().by().person()),
-        lookup.corrected().contains(known.sequence()) ? corrections(view, known) : List.of(),
+        lookup.corrections().getOrDefault(known.sequence(), List.of()),
         pinned,
         saved ? Optional.of(email(lookup, event, files)) : Optional.empty(),
         toDo);
@@ -188,20 +179,6 @@ public record LogItem(
         : LogCommand.Kind.NOTE;
   }
 
-  private static List<Correction> corrections(CaseView view, KnownEntry known) {
-    Map<PersonId, Correction> latest = new LinkedHashMap<>();
-    for (JournalEntry correction :
-        new CorrectedEntry(known.entry(), view.history()).correctionsByPeople()) {
-      PersonId person = correction.metadata().by().person();
-      latest.remove(person);
-      latest.put(
-          person,
-          new Correction(
-              PersonNames.nameOf(view.names(), person), correction.metadata().recorded()));
-    }
-    return List.copyOf(latest.values());
-  }
-
   private static Optional<EventTime> moment(JournalEvent event, String key) {
     return Optional.ofNullable(event.answers().get(key)).flatMap(Value::moment);
   }
@@ -233,6 +210,11 @@ public record LogItem(
 
   public Optional<Long> sequence() {
     return entry.map(JournalEntry::sequence);
+  }
+
+  /** Whether it is only a to-do, because the entry that it was added with has been withdrawn. */
+  public boolean isLeftOverToDo() {
+    return entry.filter(added -> added.event() instanceof LogEvent.ToDoSet).isPresent();
   }
 
   public boolean hasOpenToDo() {

@@ -86,17 +86,21 @@ public record LogView(
     CaseLog log = new CaseLog(journal);
     long pinned = log.pinned().map(KnownEntry::sequence).orElse(0L);
     Map<Long, LogItem.ToDo> toDos = new HashMap<>();
+    List<KnownEntry> shown = new ArrayList<>(log.entries());
     for (CaseLog.ToDo toDo : log.toDos()) {
-      LogEvent.ToDoSet set = toDo.event();
+      boolean alone = log.entry(toDo.entry()).isEmpty();
+      if (alone && !toDo.done()) {
+        shown.add(toDo.set());
+      }
       toDos.put(
-          set.entry(),
+          alone ? toDo.set().sequence() : toDo.entry(),
           new LogItem.ToDo(
               Optional.of(toDo.set().sequence()),
-              set.displayTextOf(LogEvent.ToDoSet.WHAT),
-              set.owner(),
-              request.data().nameOf(set.owner()),
-              !colleagues.contains(set.owner()),
-              set.dueOn(),
+              toDo.what(),
+              toDo.owner(),
+              request.data().nameOf(toDo.owner()),
+              !colleagues.contains(toDo.owner()),
+              toDo.dueOn(),
               toDo.done()));
     }
 
@@ -110,7 +114,7 @@ public record LogView(
                                 journal.find(file.sequence()).orElseThrow().event())
                             .entry()));
     LogItem.Lookup lookup = LogItem.Lookup.in(view);
-    return log.entries().stream()
+    return shown.stream()
         .map(
             known ->
                 LogItem.of(
@@ -148,15 +152,21 @@ public record LogView(
         : List.of(LogCommand.Readers.ONLY_ME, LogCommand.Readers.WHOLE_CASE);
   }
 
-  /**
-   * Whether the reader may pin entries, keep saved emails, and set and close colleagues' to-dos.
-   */
+  /** Whether the reader may pin entries, keep saved emails, and set, change and close to-dos. */
   public boolean canManage() {
     return readersFor(view).contains(LogCommand.Readers.BUSINESS_UNIT);
   }
 
   public Optional<LogItem> item(long sequence) {
     return items.stream().filter(item -> item.sequence().equals(Optional.of(sequence))).findFirst();
+  }
+
+  /** Finds the unit's to-do that an entry set, unless it is done. */
+  public Optional<LogItem.ToDo> openToDo(long sequence) {
+    return items.stream()
+        .flatMap(item -> item.toDo().stream())
+        .filter(toDo -> !toDo.done() && toDo.sequence().equals(Optional.of(sequence)))
+        .findFirst();
   }
 
   /** Finds a saved email or one of its attachments. */

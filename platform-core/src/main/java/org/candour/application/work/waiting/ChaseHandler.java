@@ -1,5 +1,6 @@
 package org.candour.application.work.waiting;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.tasks.QuestionTasks;
@@ -92,8 +94,22 @@ final class ChaseHandler {
           Reason.input(TASKS, "You entered what was said about a case, but selected no task in it.")
               .withRemedy("Select the task, or remove the text."));
     }
+    call.day().ifPresent(day -> items.forEach(item -> requireBegunBy(day, item)));
     byCase.forEach((reference, tasks) -> call(call, reference, tasks));
     return new ChaseReceipt(items.size(), List.of(), List.of());
+  }
+
+  /** An earlier call would not count as a chase, and its promise would not be shown. */
+  private static void requireBegunBy(LocalDate day, WaitingItem item) {
+    if (!WaitingItem.canBeChasedOn(item.row(), day)) {
+      throw RollbackException.refused(
+          Reason.input(
+                  LogEvent.DAY,
+                  "The date must be on or after "
+                      + LondonTime.format(item.task().timing().since())
+                      + ", when the task began.")
+              .withRemedy("Add an earlier call on the case’s Log tab instead."));
+    }
   }
 
   private static String said(ChaseCommand.RecordCall call, String reference) {
@@ -114,7 +130,7 @@ final class ChaseHandler {
         new LogEvent.LogEntryAdded(
             Map.of(
                 LogEvent.CALL_WITH, new Value.Text(with),
-                LogEvent.DAY, new Value.Moment(new OnDate(context.today())),
+                LogEvent.DAY, new Value.Moment(new OnDate(call.day().orElse(context.today()))),
                 LogEvent.TEXT, new Value.Text(said(call, reference)))));
     tasks.forEach(item -> events.add(called(item, call, entry)));
     new CaseCommandHandler(context).append(opened, events);
@@ -122,7 +138,8 @@ final class ChaseHandler {
 
   private static JournalEvent called(
       WaitingItem item, ChaseCommand.RecordCall call, Optional<Long> entry) {
-    return new LogEvent.TaskChased(WaitingItem.codeOf(item.row()), true, call.promised(), entry);
+    return new LogEvent.TaskChased(
+        WaitingItem.codeOf(item.row()), true, call.day(), call.promised(), entry);
   }
 
   /** A task whose owner cannot be emailed is not recorded as chased. */
@@ -200,7 +217,11 @@ final class ChaseHandler {
 
   private static JournalEvent reminded(WaitingItem item) {
     return new LogEvent.TaskChased(
-        WaitingItem.codeOf(item.row()), false, Optional.empty(), Optional.empty());
+        WaitingItem.codeOf(item.row()),
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Names those whom a reminder will reach. A contact who is only invited is invited again. */

@@ -69,6 +69,12 @@ public record WaitingItem(
         : task.code();
   }
 
+  /** Work that is asked for again keeps its code, but not the chases of the earlier request. */
+  static boolean canBeChasedOn(ListedTask row, LocalDate day) {
+    return !row.isFrom(ListedTask.Source.CASE)
+        || !day.isBefore(row.task().orElseThrow().timing().since());
+  }
+
   /** Names its contact or, if it has none, its organisation. */
   public String who() {
     return contact.map(TaskContact::name).orElse(organisation);

@@ -116,11 +116,9 @@ public record WaitingQuery(RequestContext request) {
     return items;
   }
 
-  /** Work that is asked for again keeps its code, but not the chases of the earlier request. */
   private static Optional<Chase> lastChase(ListedTask row, Map<String, Chase> chases) {
-    LocalDate since = row.task().orElseThrow().timing().since();
     return Optional.ofNullable(chases.get(WaitingItem.codeOf(row)))
-        .filter(last -> !row.isFrom(ListedTask.Source.CASE) || !last.day().isBefore(since));
+        .filter(last -> WaitingItem.canBeChasedOn(row, last.day()));
   }
 
   /** Returns the last day on which a task counts as due soon. */

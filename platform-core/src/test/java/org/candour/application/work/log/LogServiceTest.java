@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.candour.application.Commands;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.notes.shared.NoteCorrection;
 import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -33,6 +34,7 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.document.read.text.SampleFiles;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.LogEvent;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -233,10 +235,13 @@ class LogServiceTest {
   }
 
   private static List<String> listed(LoggedCase on, String person) {
+    return rows(on, person).stream().map(ListedTask::name).toList();
+  }
+
+  private static List<ListedTask> rows(LoggedCase on, String person) {
     ListRows.WorkFilter mine = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
     return on.at().casework().lists().work(on.panel().user(person), mine, 1).due().rows().stream()
         .filter(row -> row.isFrom(ListedTask.Source.TO_DO))
-        .map(ListedTask::name)
         .toList();
   }
 
@@ -305,10 +310,13 @@ class LogServiceTest {
       assertThat(item.author()).isEqualTo(first.author());
       assertThat(item.corrections())
           .containsExactly(
-              new LogItem.Correction(other.author(), on.panel().now()),
-              new LogItem.Correction(first.author(), later.panel().now()));
+              new NoteCorrection(other.author(), on.panel().now()),
+              new NoteCorrection(first.author(), later.panel().now()));
       assertThat(LogItem.pinnedIn(log.view()).orElseThrow().corrections())
           .isEqualTo(item.corrections());
+      assertThat(SharedNote.in(log.view()))
+          .map(SharedNote::corrections)
+          .containsExactly(item.corrections());
     }
     assertThat(
             later.log("manager").item(other.sequence().orElseThrow()).orElseThrow().corrections())
@@ -421,5 +429,105 @@ class LogServiceTest {
             "Read the plan (https://example.org/plan) by [struck out: Monday] Friday.",
             "example.org, a@example.org, top",
             "[struck out: Ring her.]");
+  }
+
+  private static long toDoFor(LoggedCase on, String owner) {
+    AddLogEntry entry =
+        withToDo(call("Asha", Optional.empty(), "Rang."), "Ring back", owner, on.today());
+    return on.add("manager", entry).toDo().orElseThrow().sequence().orElseThrow();
+  }
+
+  private static LogCommand handOver(long toDo, String person) {
+    return new LogCommand.ChangeToDo(toDo, Optional.of(new PersonId(person)), Optional.empty());
+  }
+
+  private static LogCommand move(long toDo, LocalDate day) {
+    return new LogCommand.ChangeToDo(toDo, Optional.empty(), Optional.of(day));
+  }
+
+  @Test
+  void gives_a_to_do_another_person_or_date_and_leaves_the_rest_as_it_was(TestStore db) {
+    LoggedCase before = LoggedCase.on(db);
+    before.join("colleague");
+    long toDo = toDoFor(before, "manager");
+    LoggedCase on = before.tomorrow();
+
+    LogView handed = done(on.run("manager", handOver(toDo, "colleague")));
+    assertThat(handed.openToDo(toDo).map(LogItem.ToDo::dueOn)).contains(before.today());
+    assertThat(listed(on, "colleague")).containsExactly("Ring back");
+    assertThat(listed(on, "manager")).isEmpty();
+
+    LocalDate later = on.today().plusDays(3);
+    LogView moved = done(on.run("manager", move(toDo, later)));
+    assertThat(moved.items())
+        .map(item -> item.toDo().orElseThrow())
+        .extracting(LogItem.ToDo::what, each -> each.owner().value(), LogItem.ToDo::dueOn)
+        .containsExactly(tuple("Ring back", "colleague", later));
+    assertThat(rows(on, "colleague"))
+        .map(row -> row.task().orElseThrow().lastDay().orElseThrow())
+        .containsExactly(later);
+    assertThat(done(on.run("manager", move(toDo, later))).view().history())
+        .hasSameSizeAs(moved.view().history());
+
+    done(on.run("colleague", new LogCommand.CloseToDo(toDo)));
+    assertThat(listed(on, "colleague")).isEmpty();
+    assertThat(refused(on.run("manager", handOver(toDo, "manager")))).contains("already done");
+  }
+
+  @Test
+  void refuses_to_change_a_to_do_for_an_outsider_to_an_outsider_or_into_the_past(TestStore db) {
+    LoggedCase on = LoggedCase.on(db);
+    on.at().conflictedColleague(on.reference());
+    long toDo = toDoFor(on, "manager");
+
+    for (String owner : List.of("nurse", "colleague", "nobody")) {
+      assertThat(refused(on.run("manager", handOver(toDo, owner))))
+          .contains("Select someone in the business unit");
+    }
+    assertThat(refused(on.run("manager", move(toDo, on.today().minusDays(1)))))
+        .contains("today or in the future");
+    for (long place : List.of(toDo, 1L)) {
+      assertThat(refused(on.run("nurse", move(place, on.today()))))
+          .contains("Only the business unit");
+    }
+    assertThat(listed(on, "manager")).containsExactly("Ring back");
+  }
+
+  @Test
+  void lets_the_unit_move_and_take_over_the_to_do_of_someone_who_has_left(TestStore db) {
+    LoggedCase before = LoggedCase.on(db);
+    before.joinUnitForToday("director");
+    before.join("colleague");
+    long toDo = toDoFor(before, "director");
+    LoggedCase on = before.tomorrow();
+
+    done(on.run("manager", move(toDo, on.today().plusDays(2))));
+    assertThat(listed(on, "manager")).containsExactly("Ring back");
+
+    LogView taken = done(on.run("colleague", handOver(toDo, "colleague")));
+    assertThat(taken.openToDo(toDo).map(LogItem.ToDo::stranded)).contains(false);
+    assertThat(listed(on, "manager")).isEmpty();
+  }
+
+  @Test
+  void keeps_an_open_to_do_when_its_call_is_withdrawn_until_it_is_done_or_withdrawn(TestStore db) {
+    LoggedCase on = LoggedCase.on(db);
+    long kept = toDoFor(on, "manager");
+    long unwanted = toDoFor(on, "manager");
+    for (LogItem call : on.log("manager").items()) {
+      on.panel()
+          .onCase("manager", on.reference(), Commands.withdraw(call.sequence().orElseThrow()));
+    }
+
+    assertThat(listed(on, "manager")).containsExactly("Ring back", "Ring back");
+    assertThat(on.log("manager").items())
+        .extracting(LogItem::isLeftOverToDo, LogItem::text, LogItem::with, LogItem::hasOpenToDo)
+        .containsExactly(tuple(true, "", "", true), tuple(true, "", "", true));
+    assertThat(on.log("nurse").items()).isEmpty();
+
+    done(on.run("manager", move(unwanted, on.today().plusDays(1))));
+    on.panel().onCase("manager", on.reference(), Commands.withdraw(unwanted));
+    assertThat(done(on.run("manager", new LogCommand.CloseToDo(kept))).items()).isEmpty();
+    assertThat(listed(on, "manager")).isEmpty();
   }
 }

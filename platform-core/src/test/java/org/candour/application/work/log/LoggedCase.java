@@ -124,7 +124,8 @@ record LoggedCase(SearchScenario at) {
 
   /** Records that a task was chased in a call of the log, and returns the entry that says so. */
   long chased(LogItem call, Optional<LocalDate> promised) {
-    JournalEvent chased = new LogEvent.TaskChased("task", true, promised, call.sequence());
+    JournalEvent chased =
+        new LogEvent.TaskChased("task", true, Optional.empty(), promised, call.sequence());
     return done(panel()
             .casework()
             .waiting()

@@ -19,9 +19,12 @@ import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.log.CaseLog;
 import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.DependentSteps;
@@ -170,7 +173,29 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
                 .find(original.sequence())
                 .filter(referral -> referral.acceptance().isEmpty())
                 .isPresent(),
-        dependents.stream().map(step -> step.step().doneName()).toList());
+        dependents.stream().map(step -> step.step().doneName()).toList(),
+        effectsInLog());
+  }
+
+  /** Says what becomes of the to-do and the promise of an entry in the log, if it is withdrawn. */
+  private List<String> effectsInLog() {
+    CaseLog log = new CaseLog(Journal.of(view.history()));
+    long sequence = originalEntry().sequence();
+    return Stream.concat(
+            log.toDos().stream()
+                .filter(toDo -> toDo.entry() == sequence && !toDo.done())
+                .map(
+                    toDo ->
+                        "The to-do “"
+                            + toDo.what()
+                            + "” will stay in the log until it is done or withdrawn."),
+            Stream.ofNullable(log.promises().get(sequence))
+                .map(
+                    day ->
+                        "The promise for "
+                            + LondonTime.format(day)
+                            + " will be withdrawn with the call."))
+        .toList();
   }
 
   /** Returns the form for the selected field, prefilled with its current answer. */
@@ -324,13 +349,15 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
      * @param caption its number and when it happened
      * @param referral whether it added a public referral to the case
      * @param dependents the completed steps that relied on it
+     * @param effects sentences on what else withdrawing it does
      */
     public record Entry(
         String title,
         String caption,
         boolean withdrawable,
         boolean referral,
-        List<String> dependents) {}
+        List<String> dependents,
+        List<String> effects) {}
 
     /** What the correction changes. Its texts are empty until they are chosen or entered. */
     public record Change(

@@ -47,15 +47,19 @@ public class LogController extends AbstractPageController {
 
   @Inject LogService service;
 
+  /** Shows the log or, if the address names a to-do, the form that changes it. */
   @GET
   public Response show(@QueryParam("page") @DefaultValue("1") int page) {
     LogView log = found(service.view(user(), reference));
-    return log.view().toDeclare().isEmpty()
-        ? flow(log, Math.max(1, page)).show(opening(log, ""))
-        : CaseHeader.redirectToDeclarations(log.view());
+    if (!log.view().toDeclare().isEmpty()) {
+      return CaseHeader.redirectToDeclarations(log.view());
+    }
+    return toDoForm(log)
+        .map(form -> form.flow().show())
+        .orElseGet(() -> flow(log, Math.max(1, page)).show(opening(log, "")));
   }
 
-  /** Adds an entry, unless the {@code do} field asks for something else. */
+  /** Adds an entry, unless the address or the {@code do} field asks for something else. */
   @POST
   @AcceptsFileUpload(besideAnswers = LogService.MAX_EMAIL_BYTES)
   @MaxBodySize(FormBodyFilter.NARRATIVES)
@@ -63,6 +67,11 @@ public class LogController extends AbstractPageController {
     LogView log = found(service.view(user(), reference));
     if (!log.view().toDeclare().isEmpty()) {
       return FormFlow.keepingDraft(CaseHeader.redirectToDeclarations(log.view()));
+    }
+    if (!namedToDo().isEmpty()) {
+      return toDoForm(log)
+          .map(form -> changeToDo(form, data))
+          .orElseGet(() -> FormFlow.unavailable(LogPage.url(log.view())));
     }
 
     return switch (data.text("do")) {
@@ -88,6 +97,27 @@ public class LogController extends AbstractPageController {
   @Path("files/{file}")
   public Response download(@PathParam("file") String file) {
     return DownloadResponses.file(found(service.open(user(), reference, file)));
+  }
+
+  private String namedToDo() {
+    return new FormData(query()).text(ToDoForm.PARAMETER);
+  }
+
+  private Optional<ToDoForm> toDoForm(LogView log) {
+    return PLACE
+        .find(FormData.empty().with(PLACE.name(), namedToDo()))
+        .filter(place -> log.canManage())
+        .flatMap(log::openToDo)
+        .map(toDo -> new ToDoForm(log, toDo));
+  }
+
+  private Response changeToDo(ToDoForm form, FormData sent) {
+    return form.flow()
+        .save(
+            sent,
+            (data, options) -> service.execute(user(), reference, form.command(data), options),
+            LogPage.url(form.log().view()),
+            FlashMessage.TO_DO_CHANGED);
   }
 
   private Response change(

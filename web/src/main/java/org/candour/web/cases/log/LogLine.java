@@ -82,8 +82,10 @@ public record LogLine(
    *
    * @param place the sequence number of the entry that set it; empty if it is private
    * @param badge has text only once the to-do is done or overdue
+   * @param changeHref the form that changes its person and date; empty if the reader cannot
    */
-  public record ToDo(String place, String what, String detail, Badge badge, boolean canClose) {}
+  public record ToDo(
+      String place, String what, String detail, Badge badge, boolean canClose, String changeHref) {}
 
   static LogLine of(LogView log, LogItem item, LocalDate today) {
     CaseView view = log.view();
@@ -108,7 +110,7 @@ public record LogLine(
                         ? HistoryItem.url(view, entry.sequence(), "correct")
                         : "")
             .orElseGet(() -> CaseHeader.url(view) + "/notes?note=" + Urls.encode(item.note())),
-        log.canManage() && item.entry().isPresent() ? pin : "",
+        log.canManage() && item.entry().isPresent() && !item.isLeftOverToDo() ? pin : "",
         item.email().map(email -> email(view, item.with(), email)).stream().toList(),
         item.toDo().map(toDo -> toDo(log, toDo, today)).stream().toList());
   }
@@ -157,7 +159,7 @@ public record LogLine(
           item.email().isPresent()
               ? "Email from " + withoutAddress(item.with())
               : "Email with " + item.with();
-      case NOTE -> "Note";
+      case NOTE -> item.isLeftOverToDo() ? "To-do from a withdrawn entry" : "Note";
     };
   }
 
@@ -207,6 +209,10 @@ public record LogLine(
         owner + " · Due " + When.of(toDo.dueOn(), today).date(),
         toDo.done() ? new Badge(Badge.Look.DONE, "Done") : open,
         !toDo.done()
-            && (toDo.sequence().isPresent() ? log.canManage() : !log.view().caller().closed()));
+            && (toDo.sequence().isPresent() ? log.canManage() : !log.view().caller().closed()),
+        toDo.sequence()
+            .filter(place -> !toDo.done() && log.canManage())
+            .map(place -> ToDoForm.url(log.view(), place))
+            .orElse(""));
   }
 }

@@ -55,15 +55,6 @@ public record LogPage(
     Map<String, String> readers = new LinkedHashMap<>();
     LogView.readersFor(view)
         .forEach(choice -> readers.put(LogEntryForm.code(choice), LogLine.label(choice)));
-    Map<String, String> colleagues = new LinkedHashMap<>();
-    log.colleagues().stream()
-        .map(
-            person ->
-                Map.entry(
-                    person.value(),
-                    view.caller().label(person, PersonNames.nameOf(view.names(), person))))
-        .sorted(Map.Entry.comparingByValue(NameComparator.UK))
-        .forEach(person -> colleagues.put(person.getKey(), person.getValue()));
 
     return new LogPage(
         CaseHeader.of(view, "/log"),
@@ -78,9 +69,24 @@ public record LogPage(
         links(view),
         readers,
         log.canManage(),
-        colleagues,
+        colleagues(log),
         log.handlesContacts() ? CaseHeader.url(view) + "/contacts" : "",
         held.map(file -> Map.of(file.token(), file.name())).orElseGet(Map::of));
+  }
+
+  /** Returns the names of those who can be given a to-do, by id. */
+  static Map<String, String> colleagues(LogView log) {
+    CaseView view = log.view();
+    Map<String, String> colleagues = new LinkedHashMap<>();
+    log.colleagues().stream()
+        .map(
+            person ->
+                Map.entry(
+                    person.value(),
+                    view.caller().label(person, PersonNames.nameOf(view.names(), person))))
+        .sorted(Map.Entry.comparingByValue(NameComparator.UK))
+        .forEach(person -> colleagues.put(person.getKey(), person.getValue()));
+    return colleagues;
   }
 
   private static List<Row> rows(LogView log, LocalDate today) {

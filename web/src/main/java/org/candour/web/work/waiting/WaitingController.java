@@ -46,6 +46,7 @@ public class WaitingController extends AbstractPageController {
   private static final Control<List<String>> TASKS =
       Control.checkboxes("tasks").required("Select at least one task");
   private static final Control<String> WITH = Control.text(LogContent.WITH);
+  private static final Control<LocalDate> DAY = Control.date(LogEvent.DAY, "The date of the call");
   private static final Control<LocalDate> PROMISED =
       Control.date(LogEvent.TaskChased.PROMISED, "The promised date");
 
@@ -107,7 +108,7 @@ public class WaitingController extends AbstractPageController {
     Map<String, String> said = new LinkedHashMap<>();
     boxes.forEach((about, box) -> box.find(data).ifPresent(text -> said.put(about, text)));
     return flow(true, offered())
-        .controls(WITH)
+        .controls(WITH, DAY)
         .controls(List.copyOf(boxes.values()))
         .check(typed -> unsaid(boxes, typed))
         .controls(PROMISED)
@@ -117,7 +118,11 @@ public class WaitingController extends AbstractPageController {
                 service.execute(
                     user(),
                     new ChaseCommand.RecordCall(
-                        TASKS.get(data), WITH.find(data).orElse(""), said, PROMISED.find(data)),
+                        TASKS.get(data),
+                        WITH.find(data).orElse(""),
+                        DAY.find(data),
+                        said,
+                        PROMISED.find(data)),
                     options),
             back(),
             FlashMessage.CALL_RECORDED);
@@ -178,7 +183,8 @@ public class WaitingController extends AbstractPageController {
     FormData filled =
         FormData.empty()
             .with(TASKS.name(), items.stream().map(WaitingItem::id).toList())
-            .with(WITH.name(), items.get(0).who());
+            .with(WITH.name(), items.get(0).who())
+            .with(DAY.name(), LondonTime.dayOf(now()));
     Optional<LocalDate> first = promise(items.get(0));
     return flow(call, items)
         .show(

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileConcealment;
 import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.notes.shared.NoteCorrection;
 import org.candour.application.common.command.LogCommand;
 import org.candour.application.common.lists.PrivateNote;
 import org.candour.application.work.log.LogItem;
@@ -140,7 +141,7 @@ class LogPageTest {
     }
   }
 
-  private static LogItem call(List<LogItem.Correction> corrections, Optional<LogItem.Email> email) {
+  private static LogItem call(List<NoteCorrection> corrections, Optional<LogItem.Email> email) {
     return new LogItem(
         Optional.empty(),
         "c",
@@ -162,7 +163,7 @@ class LogPageTest {
   void says_who_corrected_an_entry_and_when_here_and_on_the_summary() {
     LogItem corrected =
         call(
-            List.of(new LogItem.Correction("Grace", Instant.parse("2026-03-16T09:15:00Z"))),
+            List.of(new NoteCorrection("Grace", Instant.parse("2026-03-16T09:15:00Z"))),
             Optional.empty());
     LogItem untouched = call(List.of(), Optional.empty());
     String mark = "Corrected by Grace on 16 March 2026 at 9:15am";
@@ -220,5 +221,33 @@ class LogPageTest {
     assertThat(WhereWeAre.of(VIEW, Optional.of(call)).text())
         .endsWith("Promised for 19 March 2026.");
     assertThat(page(List.of(note(0, Optional.empty())), 1).text()).doesNotContain("Promised");
+  }
+
+  private static LogItem.ToDo unitsToDo(PersonId owner, boolean done) {
+    return new LogItem.ToDo(Optional.of(7L), "Ring <Jo>", owner, "Ann", false, TODAY, done);
+  }
+
+  @Test
+  void offers_to_change_only_an_open_to_do_and_fills_in_its_person_and_date() {
+    PersonId reader = VIEW.caller().user().person();
+    LogItem.ToDo open = unitsToDo(reader, false);
+    String link = "a:contains(Change person or date)";
+    assertThat(page(List.of(note(0, Optional.of(open))), 1).select(link).attr("href"))
+        .endsWith("/log?change=7");
+    assertThat(page(List.of(note(0, Optional.of(unitsToDo(reader, true)))), 1).select(link))
+        .isEmpty();
+
+    LogView log = new LogView(VIEW, List.of(), false, List.of(), List.of(reader));
+    Document form = Jsoup.parse(TestPageRenderer.html(new ToDoForm(log, open).flow().show()));
+    assertThat(form.text()).contains("Ring <Jo>").doesNotContain("Anyone in the business unit");
+    assertThat(form.select("option[selected]").val()).isEqualTo(reader.value());
+    assertThat(form.select("[name=to-do-due-day]").val()).isEqualTo("16");
+
+    ToDoForm leavers = new ToDoForm(log, unitsToDo(new PersonId("gone"), false));
+    assertThat(
+            Jsoup.parse(TestPageRenderer.html(leavers.flow().show()))
+                .select("option[selected]")
+                .text())
+        .isEqualTo("Anyone in the business unit");
   }
 }

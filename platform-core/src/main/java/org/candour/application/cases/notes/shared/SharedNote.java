@@ -3,6 +3,7 @@ package org.candour.application.cases.notes.shared;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.body.Actor;
@@ -18,8 +19,15 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param entry the entry that added it
  * @param text the text, with any correction applied
+ * @param corrections the last correction by each person who corrected it, oldest first
  */
-public record SharedNote(JournalEntry entry, String text, String author, String role, Instant at) {
+public record SharedNote(
+    JournalEntry entry,
+    String text,
+    String author,
+    String role,
+    Instant at,
+    List<NoteCorrection> corrections) {
 
   /** Whether a user can see the shared notes of a case. */
   public static boolean areVisible(CaseView view) {
@@ -39,6 +47,7 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
   /** Returns the notes that a user can see, newest first, without withdrawn or erased ones. */
   public static List<SharedNote> in(CaseView view) {
     List<SharedNote> notes = new ArrayList<>();
+    Map<Long, List<NoteCorrection>> corrections = NoteCorrection.byEntry(view);
     for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive()
           && known.event() instanceof NoteEvent.CaseNoteAdded note
@@ -53,7 +62,8 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
                 text.text(),
                 name,
                 author.capacity(),
-                known.entry().metadata().recorded()));
+                known.entry().metadata().recorded(),
+                corrections.getOrDefault(known.sequence(), List.of())));
       }
     }
     return notes;
