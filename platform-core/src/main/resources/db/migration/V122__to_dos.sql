@@ -10,3 +10,6 @@ create table case_to_do (
   key case_to_do_day (partnership, last_day),
   constraint case_to_do_case foreign key (partnership, case_id) references review_case (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;
+
+-- Reminders read the private tasks that are still open, and none of the other notes.
+alter table own_note add key own_note_open (partnership, done, due_on);

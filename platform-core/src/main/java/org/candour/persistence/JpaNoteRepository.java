@@ -43,6 +43,11 @@ record JpaNoteRepository(JpaRowAccess rows, SqlNoteQueries queries) implements N
   }
 
   @Override
+  public List<OwnNoteRow> everyonesTasks(PartnershipId partnership, LocalDate before) {
+    return queries.everyonesTasks(partnership, before);
+  }
+
+  @Override
   public Optional<CaseWithTasks> withCase(
       PartnershipId partnership, String reference, PersonId person) {
     return queries.withCase(partnership, reference, person);

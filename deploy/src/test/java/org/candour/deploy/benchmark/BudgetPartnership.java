@@ -222,6 +222,16 @@ final class BudgetPartnership implements AutoCloseable {
     return new Cost(status.get(), sent, assessments.total() - before);
   }
 
+  /** Measures a run of the reminder job that finds nothing new to send. */
+  Cost measureReminders() {
+    newNode().reminders().enqueue(PartnershipCopier.partnership(COPY));
+    Casework node = newNode();
+    int before = assessments.total();
+    List<StatementMeter.Sent> sent =
+        StatementMeter.during(() -> node.reminders().enqueue(PartnershipCopier.partnership(COPY)));
+    return new Cost(0, sent, assessments.total() - before);
+  }
+
   private Casework newNode() {
     return new Casework(store, new ReferenceDataCache(texts), CLOCK, DemoFixture.STORAGE);
   }

@@ -194,6 +194,7 @@ class PageBudgetTest {
     assertThat(COSTS.keySet().stream().flatMap(each -> Stream.of(each.pageName(), each.name())))
         .containsAll(FROM_PROJECTIONS);
     List<Integer> history = closedHistory();
+    Cost reminders = partnership.measureReminders();
     partnership.multiplyHistory(GROWTH);
     assertThat(history).doesNotContain(0);
     assertThat(closedHistory()).isEqualTo(history.stream().map(size -> size * GROWTH).toList());
@@ -221,6 +222,15 @@ class PageBudgetTest {
           }
         });
     assertThat(faults).isEmpty();
+
+    assertThat(reminders.statements()).anyMatch(sent -> sent.sql().contains("open_task"));
+    Cost later = partnership.measureReminders();
+    assertThat((double) later.rows())
+        .as(
+            "the rows of a run of reminders, which were %s and are %s",
+            reminders.statements(), later.statements())
+        .isLessThanOrEqualTo(reminders.rows() * MARGIN);
+    assertThat(later.assessments()).isEqualTo(reminders.assessments());
   }
 
   /**

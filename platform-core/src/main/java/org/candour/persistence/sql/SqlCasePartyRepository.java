@@ -3,9 +3,12 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -170,6 +173,53 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
       }
     }
     return new CaseAccessProjection(parties, excluded, waiting);
+  }
+
+  @Override
+  public Map<String, CaseAccessProjection> ofCases(
+      PartnershipId partnership, Collection<String> caseIds) {
+    if (caseIds.isEmpty()) {
+      return Map.of();
+    }
+    String ofCases = " where partnership = ? and case_id in (" + Sql.placeholders(caseIds) + ")";
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(caseIds);
+    Map<String, List<PartyRow>> parties =
+        byCase(
+            "select case_id, party, valid_until from case_party" + ofCases,
+            row ->
+                new PartyRow(
+                    row.getString(2), Optional.ofNullable(row.getObject(3, LocalDate.class))),
+            values);
+    Map<String, List<PersonId>> excluded =
+        byCase(
+            "select case_id, person from case_exclusion" + ofCases,
+            row -> new PersonId(row.getString(2)),
+            values);
+    Set<String> found = new HashSet<>(parties.keySet());
+    found.addAll(excluded.keySet());
+    Map<String, CaseAccessProjection> access = new HashMap<>();
+    for (String id : found) {
+      access.put(
+          id,
+          new CaseAccessProjection(
+              parties.getOrDefault(id, List.of()),
+              Set.copyOf(excluded.getOrDefault(id, List.of())),
+              Map.of()));
+    }
+    return access;
+  }
+
+  /** Groups the rows of a query by their first column, the case id. */
+  private <T> Map<String, List<T>> byCase(
+      String query, Sql.RowMapper<T> mapper, List<Object> values) {
+    Map<String, List<T>> rows = new HashMap<>();
+    sql.query(
+        query,
+        row ->
+            rows.computeIfAbsent(row.getString(1), id -> new ArrayList<>()).add(mapper.read(row)),
+        values);
+    return rows;
   }
 
   @Override

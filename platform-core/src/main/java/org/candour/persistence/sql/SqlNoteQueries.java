@@ -37,6 +37,16 @@ public record SqlNoteQueries(Sql sql) {
         values);
   }
 
+  public List<OwnNoteRow> everyonesTasks(PartnershipId partnership, LocalDate before) {
+    return sql.query(
+        "select n.* from own_note n force index (own_note_open) straight_join review_case c"
+            + " force index (primary) on c.partnership = n.partnership and c.id = n.subject"
+            + " where n.partnership = ? and n.done = 0 and n.due_on < ?"
+            + " order by n.due_on, n.subject, n.about",
+        SqlNoteQueries::note,
+        List.of(partnership, before));
+  }
+
   public Optional<CaseWithTasks> withCase(
       PartnershipId partnership, String reference, PersonId person) {
     if (!AsciiKeys.allValid(reference)) {

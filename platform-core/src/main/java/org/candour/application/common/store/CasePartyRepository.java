@@ -1,6 +1,8 @@
 package org.candour.application.common.store;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -14,6 +16,9 @@ public interface CasePartyRepository {
    * excludes.
    */
   CaseAccessProjection of(PartnershipId partnership, String caseId);
+
+  /** Returns the parties and exclusions of these cases, by case id, without pending requests. */
+  Map<String, CaseAccessProjection> ofCases(PartnershipId partnership, Collection<String> caseIds);
 
   /**
    * Returns the ids of all cases, including ended ones, in which the person has a conflict of

@@ -51,6 +51,10 @@ public record DueFilter(
     return new DueFilter(from, before, Optional.of(owes), not, rules);
   }
 
+  public DueFilter withoutTargets() {
+    return new DueFilter(from, before, responsibleParty, Optional.of(DueRow.AIM), rules);
+  }
+
   /** Returns a copy for the deadlines of at least one rule, without their targets. */
   public DueFilter deadlinesOf(Set<String> ruleIds) {
     return new DueFilter(

@@ -5,11 +5,9 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.journal.AgencyEvent;
@@ -45,11 +43,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
   private record Request(String caseId, Task task) {}
 
   private Stream<Request> outstanding() {
-    TaskRepository tasks = context.repository(TaskRepository.class);
-    return tasks
-        .ofCases(context.partnership(), tasks.dependingOnPeople(context.partnership()), Set.of())
-        .entrySet()
-        .stream()
+    return context.tasks().inCasesAwaitingPeople().entrySet().stream()
         .flatMap(
             inCase ->
                 inCase.getValue().stream()

@@ -16,6 +16,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.admin.SandboxId;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -148,5 +149,9 @@ public record MailEnqueuer(
     return tx.appointments().people(partnership).stream()
         .filter(row -> row.person().equals(person))
         .findFirst();
+  }
+
+  public PartnershipTasks tasks() {
+    return new PartnershipTasks(partnership(), tx(), now());
   }
 }

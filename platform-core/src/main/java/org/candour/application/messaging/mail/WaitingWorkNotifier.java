@@ -1,6 +1,5 @@
 package org.candour.application.messaging.mail;
 
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.candour.application.common.store.admin.SandboxId;
@@ -26,10 +25,7 @@ public record WaitingWorkNotifier(MailEnqueuer context) {
     }
     String occurrence = "joined-" + context.today();
     context.put(
-        context
-            .repository(TaskRepository.class)
-            .owedBy(context.partnership(), Optional.empty(), owners, context.now(), MOST)
-            .stream()
+        context.tasks().owedBy(owners, MOST).stream()
             .filter(wanted)
             .map(
                 owed ->

@@ -3,9 +3,8 @@ package org.candour.application.reporting.board;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.summary.ReviewSummaries;
@@ -28,10 +27,7 @@ record LateProgress(
             .distinct()
             .toList();
 
-    return new LateProgress(
-        request,
-        summaries,
-        request.repository(TaskRepository.class).ofCases(request.partnership(), cases, Set.of()));
+    return new LateProgress(request, summaries, PartnershipTasks.of(request).inCases(cases));
   }
 
   /**

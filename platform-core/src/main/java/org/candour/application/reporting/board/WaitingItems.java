@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.MeetingRow;
-import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.late.Boards;
 import org.candour.application.reporting.late.LateItem;
@@ -153,10 +153,8 @@ final class WaitingItems {
     List<String> cases =
         open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
     Map<String, List<Task>> tasks =
-        request
-            .repository(TaskRepository.class)
-            .ofCases(
-                request.partnership(),
+        PartnershipTasks.of(request)
+            .atSteps(
                 cases,
                 types.stream()
                     .flatMap(this::wantedSteps)

@@ -1,7 +1,6 @@
 package org.candour.application.reporting.late;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +18,6 @@ import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.application.meetings.DueDuty;
 import org.candour.application.reporting.summary.DroppedActions;
-import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reporting.summary.UnfinishedWork;
@@ -219,36 +217,24 @@ public record LateListQuery(RequestContext request) {
       Set<HomeList> withRows,
       Optional<String> group) {
     Predicate<Task> wanted = task -> group.map(OwingParty.of(task)::belongsTo).orElse(true);
-    List<LateWork> reviews = new ArrayList<>();
-    LateDuties duties = new LateDuties(request, recurring);
-    List<SingleTask> single = new ArrayList<>(duties.all().toList());
-    LateReferrals referrals = new LateReferrals(request);
-    unfinished
-        .cases()
-        .forEach(
-            (row, summary) -> {
-              referrals.withoutReview(row, summary).ifPresent(single::add);
-              for (ReviewSummary review : summary.reviews()) {
-                boolean ownBusiness =
-                    group
-                        .filter(body -> Boards.isOpenedBy(body, review, request.framework()))
-                        .isPresent();
-                wholeRow(
-                        review,
-                        duties.ownTasks(summary, review).toList(),
-                        task -> ownBusiness || wanted.test(task))
-                    .ifPresent(reviews::add);
-              }
-            });
-    PastReviewSummariser past = new PastReviewSummariser(request.data());
-    for (ReviewSummary review : unfinished.imported()) {
-      wholeRow(review, past.deadlines(review), wanted).ifPresent(reviews::add);
-    }
-    if (withRows.contains(HomeList.PUBLIC_REFERRALS)) {
-      referrals.waiting().forEach(single::add);
-    }
+    TaskOutlines outlines = new TaskOutlines(request, unfinished, recurring);
     return Stream.concat(
-        reviews.stream(), single.stream().filter(late -> wanted.test(late.task())));
+        outlines
+            .ofReviews()
+            .flatMap(
+                owed -> {
+                  boolean ownBusiness =
+                      !owed.review().imported()
+                          && group
+                              .filter(
+                                  body ->
+                                      Boards.isOpenedBy(body, owed.review(), request.framework()))
+                              .isPresent();
+                  return wholeRow(
+                      owed.review(), owed.tasks(), task -> ownBusiness || wanted.test(task))
+                      .stream();
+                }),
+        outlines.behindOutsideReviews(withRows).filter(late -> wanted.test(late.task())));
   }
 
   /** The wanted tasks decide whether a review is listed, but its row has everyone's. */

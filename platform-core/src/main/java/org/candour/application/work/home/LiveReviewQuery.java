@@ -17,7 +17,6 @@ import org.candour.application.common.store.ReviewProgressRow;
 import org.candour.application.common.store.ReviewProgressRow.Phase;
 import org.candour.application.common.store.progress.ProgressRepository;
 import org.candour.application.common.store.progress.ReviewItem;
-import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.application.work.worklist.TaskQuery;
 import org.candour.application.work.worklist.VisibleProgress;
@@ -125,9 +124,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         rows,
         total,
         clocks.passed(),
-        request()
-            .repository(TaskRepository.class)
-            .countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        new TaskQuery(request(), to).countOverdueReturns(LiveReviews.ALERT_CAP + 1L),
         clocks.ending().stream().flatMap(this::limit).toList(),
         clocks.ending().size() == MAX_LIMITS);
   }

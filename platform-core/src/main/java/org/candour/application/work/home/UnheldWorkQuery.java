@@ -3,7 +3,6 @@ package org.candour.application.work.home;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.lists.ListedTask;
@@ -11,6 +10,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.progress.TaskRepository;
 import org.candour.application.work.worklist.TaskPaths;
+import org.candour.application.work.worklist.TaskQuery;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.tasks.TaskOwner;
@@ -29,21 +29,14 @@ public record UnheldWorkQuery(RequestContext request, AccessScope scope) {
     }
     Vacancies vacancies = new Vacancies(request.authority(), request.framework());
     Map<String, List<TaskRepository.Owed>> byOwner =
-        request
-            .repository(TaskRepository.class)
-            .owedBy(
-                request.partnership(),
-                Optional.of(scope),
-                vacantOwners(vacancies).codes(),
-                request.now(),
-                MOST)
-            .stream()
-            .filter(
-                owed ->
-                    owed.source() != UnheldWork.Source.ACTION
-                        || owed.owner().agency().filter(vacancies::takesActions).isEmpty())
-            .filter(owed -> owed.source() != UnheldWork.Source.LEARNING)
-            .collect(Collectors.groupingBy(owed -> owed.owner().code()));
+        new TaskQuery(request, scope)
+            .owedBy(vacantOwners(vacancies).codes(), MOST).stream()
+                .filter(
+                    owed ->
+                        owed.source() != UnheldWork.Source.ACTION
+                            || owed.owner().agency().filter(vacancies::takesActions).isEmpty())
+                .filter(owed -> owed.source() != UnheldWork.Source.LEARNING)
+                .collect(Collectors.groupingBy(owed -> owed.owner().code()));
     return byOwner.values().stream()
         .map(work -> task(work, vacancies))
         .sorted(Comparator.comparing(ListedTask::name))

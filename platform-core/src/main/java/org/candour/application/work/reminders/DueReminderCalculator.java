@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
-import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReminderSchedule;
@@ -46,6 +46,10 @@ record DueReminderCalculator(MailEnqueuer context) {
         .flatMap(entry -> entry.getValue().reminders().stream());
   }
 
+  boolean mayHaveOwnSchedule(DueItem item) {
+    return stepSchedules(item.row().step()::equals).findAny().isPresent();
+  }
+
   private List<ReminderSchedule> all() {
     return Stream.concat(Stream.of(defaultSchedule()), stepSchedules(step -> true)).toList();
   }
@@ -76,33 +80,35 @@ record DueReminderCalculator(MailEnqueuer context) {
   /**
    * Returns the reminder due for an item. An item due at a specific time today gets none once that
    * time has passed.
+   *
+   * @param reviewType the type of its review; empty if the projection does not have it
    */
-  Optional<Reminder> dueReminder(Deadline item) {
+  Optional<Reminder> dueReminder(DueItem item, Optional<String> reviewType) {
     LocalDate last = LondonTime.lastDay(item.row().dueAt());
     return last.equals(context.today()) && DueDates.hasPassed(item.row().dueAt(), context.now())
         ? Optional.empty()
-        : dueReminder(of(item), last);
+        : dueReminder(of(item, reviewType), last);
   }
 
   /**
    * Returns the deadline's schedule. Loads the case only if that depends on the version that its
    * review uses, or the projection lacks the review.
    */
-  private ReminderSchedule of(Deadline item) {
+  private ReminderSchedule of(DueItem item, Optional<String> reviewType) {
     String step = item.row().step();
-    if (stepSchedules(step::equals).findAny().isEmpty()) {
+    if (!mayHaveOwnSchedule(item)) {
       return defaultSchedule();
     }
     List<ReminderSchedule> possible =
         context.data().history().versions().stream()
-            .flatMap(version -> item.reviewType().flatMap(version::pathway).stream())
+            .flatMap(version -> reviewType.flatMap(version::pathway).stream())
             .map(type -> type.mails(step).reminders().orElseGet(this::defaultSchedule))
             .distinct()
             .toList();
     return possible.size() == 1
         ? possible.get(0)
         : context
-            .load(item.caseId())
+            .load(item.subject())
             .assessment()
             .review(item.row().review().orElse(ReviewType.OF_CASE))
             .flatMap(review -> review.type().mails(step).reminders())

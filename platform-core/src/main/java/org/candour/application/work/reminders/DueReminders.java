@@ -11,17 +11,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.DueRow;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.progress.OpenTaskItem;
-import org.candour.application.common.store.progress.TaskRepository;
-import org.candour.application.common.store.reminders.ReminderRepository;
-import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.Task;
 
@@ -34,7 +33,7 @@ import org.candour.engine.tasks.Task;
  * @param access who may open the cases concerned, by case id
  */
 record DueReminders(
-    List<Due<Deadline>> deadlines,
+    List<Due<DueItem>> deadlines,
     List<Due<ActionRow>> actions,
     List<Due<OwnNoteRow>> privateTasks,
     List<Due<OpenTaskItem>> requests,
@@ -52,32 +51,39 @@ record DueReminders(
   record Due<T>(String caseId, T item, Reminder reminder) {}
 
   static DueReminders read(MailEnqueuer context, DueReminderCalculator schedules) {
-    PartnershipId partnership = context.partnership();
-    ReminderRepository repository = context.repository(ReminderRepository.class);
+
+    PartnershipTasks all = context.tasks();
     LocalDate end = schedules.windowEnd();
     Instant from = LondonTime.startOf(schedules.windowStart()).plusNanos(1000);
     Instant before = LondonTime.startOf(end).plusNanos(1000);
-    List<Due<Deadline>> deadlines =
+    List<DueItem> dated = all.deadlines(from, before);
+    Map<SummaryRepository.ReviewKey, String> types =
+        all.reviewTypes(
+            dated.stream()
+                .filter(schedules::mayHaveOwnSchedule)
+                .map(DueItem::subject)
+                .distinct()
+                .toList());
+    List<Due<DueItem>> deadlines =
         due(
-            repository.deadlines(partnership, from, before),
-            Deadline::caseId,
-            schedules::dueReminder);
+            dated,
+            DueItem::subject,
+            item -> schedules.dueReminder(item, Optional.ofNullable(types.get(reviewOf(item)))));
     List<Due<ActionRow>> actions =
-        due(
-            repository.actions(partnership, end),
-            ActionRow::caseId,
-            action -> schedules.defaultReminder(action.by()));
+        due(all.actions(end), ActionRow::caseId, action -> schedules.defaultReminder(action.by()));
     List<Due<OwnNoteRow>> privateTasks =
         due(
-            repository.privateTasks(partnership, end),
+            all.privateTasks(end),
             OwnNoteRow::subject,
             note -> note.by().flatMap(schedules::defaultReminder));
     List<Due<OpenTaskItem>> requests =
         due(
-            repository.tasks(partnership, REQUESTS, before),
+            all.dated(REQUESTS),
             OpenTaskItem::caseId,
             request ->
-                lastDayOf(request.task(), context.now()).flatMap(schedules::defaultReminder));
+                lastDayOf(request.task(), context.now())
+                    .filter(end::isAfter)
+                    .flatMap(schedules::defaultReminder));
     Set<String> caseIds =
         Stream.of(deadlines, actions, privateTasks, requests)
             .flatMap(List::stream)
@@ -88,11 +94,13 @@ record DueReminders(
         actions,
         privateTasks,
         requests,
-        context
-            .repository(TaskRepository.class)
-            .ofCases(
-                partnership, deadlines.stream().map(Due::caseId).distinct().toList(), Set.of()),
-        repository.access(partnership, caseIds));
+        all.inCases(deadlines.stream().map(Due::caseId).distinct().toList()),
+        context.tx().parties().ofCases(context.partnership(), caseIds));
+  }
+
+  private static SummaryRepository.ReviewKey reviewOf(DueItem deadline) {
+    return new SummaryRepository.ReviewKey(
+        deadline.subject(), deadline.row().review().orElse(ReviewType.OF_CASE));
   }
 
   private static <T> List<Due<T>> due(
@@ -107,9 +115,7 @@ record DueReminders(
   /** Returns a request's last day, or empty if it should get no reminder now. */
   private static Optional<LocalDate> lastDayOf(Task request, Instant now) {
     boolean remind =
-        request.isCurrent(now)
-            && !request.isTarget()
-            && request.timing().since().isBefore(LondonTime.dayOf(now));
+        !request.isTarget() && request.timing().since().isBefore(LondonTime.dayOf(now));
     return remind ? request.dueBefore().map(LondonTime::lastDay) : Optional.empty();
   }
 
@@ -117,15 +123,30 @@ record DueReminders(
     return access.getOrDefault(caseId, NO_PARTIES);
   }
 
+  /** Returns the tasks of the deadlines, and the requests. */
+  List<OpenTaskItem> allTasks() {
+    return Stream.concat(
+            deadlines.stream().flatMap(deadline -> tasksOf(deadline.item()).stream()),
+            requests.stream().map(Due::item))
+        .toList();
+  }
+
   /** Returns the tasks that a deadline applies to. */
-  List<Task> tasksOf(Deadline deadline) {
+  List<OpenTaskItem> tasksOf(DueItem deadline) {
     DueRow row = deadline.row();
-    return tasks.getOrDefault(deadline.caseId(), List.of()).stream()
+    return tasks.getOrDefault(deadline.subject(), List.of()).stream()
         .filter(task -> task.review().equals(row.review().orElse(ReviewType.OF_CASE)))
         .filter(task -> task.step().equals(row.step()))
         .filter(
             task ->
                 !task.kind().isForAgency() || task.owner().code().equals(row.responsibleParty()))
+        .map(
+            task ->
+                new OpenTaskItem(
+                    deadline.subject(),
+                    deadline.caseReference().orElseThrow(),
+                    deadline.about(),
+                    task))
         .toList();
   }
 }

@@ -3,7 +3,7 @@ package org.candour.application.work.reminders;
 import java.util.Comparator;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
-import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.messaging.mail.MailBatch;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
@@ -18,13 +18,13 @@ import org.candour.engine.assessment.ReviewStatus;
 record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
   private static final String AGENCY = "agency:";
 
-  void notifyRecipients(Due<Deadline> due) {
-    Deadline item = due.item();
+  void notifyRecipients(Due<DueItem> due) {
+    DueItem item = due.item();
     Reminder reminder = due.reminder();
     if (reminder.overdue()
         && !reminder.tells().isEmpty()
         && !item.row().responsibleParty().equals(JournalWriter.UNIT)) {
-      LoadedCase loaded = context.load(item.caseId());
+      LoadedCase loaded = context.load(item.subject());
       loaded
           .assessment()
           .review(item.row().review().orElse(ReviewType.OF_CASE))
@@ -33,7 +33,7 @@ record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
   }
 
   private void notifyRecipients(
-      Deadline item, Reminder turn, LoadedCase loaded, ReviewStatus review) {
+      DueItem item, Reminder turn, LoadedCase loaded, ReviewStatus review) {
     batch.add(
         turn.tells().stream()
             .flatMap(
@@ -48,7 +48,7 @@ record OverdueWorkNotifier(MailEnqueuer context, MailBatch batch) {
             .sorted(Comparator.comparing(PersonId::value))
             .toList(),
         MailKind.UNDONE,
-        item.caseId(),
+        item.subject(),
         ReminderService.about(item.row()),
         ReminderService.occurrence(item.row().occurrence(), turn));
   }

@@ -13,12 +13,13 @@ import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.DueItem;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
 import org.candour.application.common.store.progress.OpenTaskItem;
-import org.candour.application.common.store.reminders.ReminderRepository.Deadline;
 import org.candour.application.messaging.mail.ActionNotifier;
 import org.candour.application.messaging.mail.AssignmentNotifier;
 import org.candour.application.messaging.mail.InvitationLinkIssuer;
@@ -33,6 +34,7 @@ import org.candour.application.work.worklist.TaskQuery;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.tasks.Task;
@@ -40,7 +42,7 @@ import org.candour.engine.validation.Authority;
 
 /**
  * Enqueues today's reminders for one partnership, in one transaction. It reads the work once and
- * matches people to it in memory, so the number of statements does not depend on how many they are.
+ * matches people to it in memory, so only the business unit's members cost statements of their own.
  */
 final class ReminderRun {
   private final MailEnqueuer context;
@@ -64,21 +66,23 @@ final class ReminderRun {
     this.batch = new MailBatch(context);
   }
 
-  void enqueue() {
+  void enqueue(ReferenceDataCache cache) {
     List<RequestContext> people = people();
+    List<OpenTaskItem> tasks = due.allTasks();
     for (RequestContext request : people) {
       TaskQuery own = TaskQuery.of(request);
-      remindOfDeadlines(own);
+      Set<OpenTaskItem> mine = own.mineAmong(tasks, cache);
+      remindOfDeadlines(own, mine);
       remindOfActions(request);
       remindOfPrivateTasks(own.scope());
-      remindOfRequests(own);
+      remindOfRequests(own, mine);
     }
     List<AccessScope> businessUnit =
         people.stream()
             .filter(request -> request.caller().inBusinessUnit())
             .map(request -> AccessScope.of(request.accessProfile()))
             .toList();
-    List<Due<Deadline>> unitDeadlines = visibleTo(businessUnit, due.deadlines());
+    List<Due<DueItem>> unitDeadlines = visibleTo(businessUnit, due.deadlines());
     unitDeadlines.forEach(new OverdueWorkNotifier(context, batch)::notifyRecipients);
     visibleTo(businessUnit, due.actions())
         .forEach(new OverdueActionNotifier(context, batch)::notifyRecipients);
@@ -112,11 +116,13 @@ final class ReminderRun {
         .toList();
   }
 
-  private void remindOfDeadlines(TaskQuery own) {
-    for (Due<Deadline> deadline : due.deadlines()) {
+  private void remindOfDeadlines(TaskQuery own, Set<OpenTaskItem> mine) {
+    for (Due<DueItem> deadline : due.deadlines()) {
       if (mayOwe(own, deadline.item())) {
         due.tasksOf(deadline.item()).stream()
-            .filter(task -> own.isOwn(task) && AssignmentNotifier.isEmailed(task, context.now()))
+            .filter(item -> reaches(own, mine, item, deadline.item().row().dueAt()))
+            .map(OpenTaskItem::task)
+            .filter(task -> AssignmentNotifier.isEmailed(task, context.now()))
             .findFirst()
             .ifPresent(
                 task ->
@@ -129,11 +135,21 @@ final class ReminderRun {
     }
   }
 
+  /**
+   * An early reminder follows the lead officer. One for today, or a late one, reaches every owner.
+   */
+  private boolean reaches(
+      TaskQuery own, Set<OpenTaskItem> mine, OpenTaskItem item, Instant dueBefore) {
+    return DueDates.hasPassed(dueBefore, LondonTime.endOf(context.today()))
+        ? own.isOwn(item.task())
+        : mine.contains(item);
+  }
+
   /** The business unit does the work of every group, so any deadline may be its own. */
-  private boolean mayOwe(TaskQuery own, Deadline deadline) {
+  private boolean mayOwe(TaskQuery own, DueItem deadline) {
     return (own.request().caller().inBusinessUnit()
             || own.scope().responsibleParty().contains(deadline.row().responsibleParty()))
-        && due.accessTo(deadline.caseId()).admits(own.scope());
+        && due.accessTo(deadline.subject()).admits(own.scope());
   }
 
   /** Sends reminders for the user's post-review actions. */
@@ -165,10 +181,11 @@ final class ReminderRun {
     }
   }
 
-  private void remindOfRequests(TaskQuery own) {
+  private void remindOfRequests(TaskQuery own, Set<OpenTaskItem> mine) {
     for (Due<OpenTaskItem> request : due.requests()) {
       Task task = request.item().task();
-      if (own.isOwn(task) && due.accessTo(request.caseId()).admits(own.scope())) {
+      if (reaches(own, mine, request.item(), task.dueBefore().orElseThrow())
+          && due.accessTo(request.caseId()).admits(own.scope())) {
         LocalDate by = LondonTime.lastDay(task.dueBefore().orElseThrow());
         if (task.kind().isForAgency()) {
           remindWithCover(own.scope().person(), request, task.code(), by.toString());
@@ -214,8 +231,9 @@ final class ReminderRun {
   /**
    * An invitee has no work list, so their returns are found among the business unit's deadlines.
    */
-  private void remindInvitees(Due<Deadline> deadline) {
-    for (Task task : due.tasksOf(deadline.item())) {
+  private void remindInvitees(Due<DueItem> deadline) {
+    for (OpenTaskItem item : due.tasksOf(deadline.item())) {
+      Task task = item.task();
       if (task.kind() == Task.Kind.RETURN) {
         String key = keyOf(deadline.reminder(), deadline.item().row().occurrence());
         new InvitationLinkIssuer(context).remind(deadline.caseId(), task, key, quietSince);

@@ -40,7 +40,7 @@ public record ReminderService(QueryRunner queries) {
           PartnershipData data = new PartnershipData(partnership, tx, queries.cache(), now);
           MailEnqueuer context = new MailEnqueuer(partnership, tx, data, now);
           if (isWorkingTime(context) && !data.closed() && hasRecipients(context)) {
-            new ReminderRun(context).enqueue();
+            new ReminderRun(context).enqueue(queries.cache());
           }
           return partnership;
         });

@@ -8,7 +8,7 @@ import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.DueItem;
-import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -22,10 +22,8 @@ record DeadlineReadiness(TaskQuery query, TaskRowMapper mapper) {
     RequestContext request = query.request();
     List<DueItem> steps = items.stream().filter(DeadlineReadiness::isStep).toList();
     Map<String, List<Task>> tasks =
-        request
-            .repository(TaskRepository.class)
-            .ofCases(
-                request.partnership(),
+        PartnershipTasks.of(request)
+            .atSteps(
                 steps.stream().map(DueItem::subject).distinct().toList(),
                 steps.stream().map(item -> item.row().step()).collect(Collectors.toSet()));
     return items.stream()

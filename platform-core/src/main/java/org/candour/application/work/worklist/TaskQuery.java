@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.SubjectLabels;
@@ -21,6 +22,7 @@ import org.candour.application.cases.notes.PrivateTask;
 import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.lists.ListRows.Page;
 import org.candour.application.common.lists.ListedTask;
+import org.candour.application.common.request.Officer;
 import org.candour.application.common.request.Officers;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
@@ -49,8 +51,9 @@ import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
 /**
- * Lists tasks across the cases that the caller can open. Every list of tasks starts here, and this
- * class alone says which sources it has.
+ * Lists tasks across the cases that the caller can open. Every list of a reader's tasks starts
+ * here, and this class alone says which sources it has. {@link PartnershipTasks} is the part that
+ * needs no reader.
  *
  * @param scope the result of {@link WorkListQueries#owingScope}
  */
@@ -292,6 +295,56 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   /** Returns everyone's tasks for one step of a review type, or of the case if that is empty. */
   public List<ListedTask> atStep(String reviewType, String step, int maximum) {
     return rows(repository().atStep(request.partnership(), scope, reviewType, step, maximum));
+  }
+
+  /** Returns the work of these owners, with at most {@code maximum} rows from each source. */
+  public List<TaskRepository.Owed> owedBy(Set<String> owners, int maximum) {
+    return repository()
+        .owedBy(request.partnership(), Optional.of(scope), owners, request.now(), maximum);
+  }
+
+  /** Counts the overdue returns in the reviews that the caller reads in full, up to a maximum. */
+  public long countOverdueReturns(long maximum) {
+    return repository().countOverdueReturns(request.partnership(), scope, request.now(), maximum);
+  }
+
+  List<DueItem> deadlinesOf(Set<String> owners) {
+    return request
+        .tx()
+        .dueDates()
+        .next(request.partnership(), scope, DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE);
+  }
+
+  /** Returns the earliest deadline that the caller may see in each of these cases, by case id. */
+  Map<String, Instant> earliest(DueFilter dates, List<String> caseIds) {
+    return request.tx().dueDates().earliest(request.partnership(), scope, dates, caseIds);
+  }
+
+  /** Returns those of these tasks that are the caller's, unless Mine leaves them to a colleague. */
+  public Set<OpenTaskItem> mineAmong(List<OpenTaskItem> items, ReferenceDataCache cache) {
+    List<OpenTaskItem> own = items.stream().filter(item -> isOwn(item.task())).toList();
+    if (own.isEmpty() || !request.caller().inBusinessUnit()) {
+      return Set.copyOf(own);
+    }
+    List<ListedTask> rows = rows(own);
+    Map<ListedTask, Officer> officers =
+        new TeamTasks(
+                this,
+                new Sources(List.of(), Set.of(), cache, false),
+                new ShortLists(List.of(), any -> List.of()))
+            .officersOf(
+                rows,
+                new Officers(request)
+                    .leadsOf(
+                        own.stream().map(OpenTaskItem::reference).collect(Collectors.toSet())));
+    return IntStream.range(0, own.size())
+        .filter(
+            index ->
+                Optional.ofNullable(officers.get(rows.get(index)))
+                    .map(officer -> officer.sharesWorkWith(request.person()))
+                    .orElse(true))
+        .mapToObj(own::get)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the rows of {@link #own} that follow from an open case's procedure. */

@@ -154,8 +154,7 @@ public record WorkListQueries(RequestContext request) {
   }
 
   List<DueItem> deadlinesOf(Set<String> owners) {
-    DueFilter owed = DueFilter.all().owedBy(owners);
-    return request.tx().dueDates().next(partnership(), to(), owed, 0, Integer.MAX_VALUE);
+    return new TaskQuery(request, to()).deadlinesOf(owners);
   }
 
   /** Returns the caller's access scope with the codes of the task owners that they act for. */
@@ -317,14 +316,8 @@ public record WorkListQueries(RequestContext request) {
     Map<String, Instant> visible =
         seesAll
             ? Map.of()
-            : request
-                .tx()
-                .dueDates()
-                .earliest(
-                    partnership(),
-                    scope,
-                    DueFilter.all(),
-                    cases.stream().map(CaseRow::id).toList());
+            : new TaskQuery(request, scope)
+                .earliest(DueFilter.all(), cases.stream().map(CaseRow::id).toList());
     Function<CaseRow, Optional<Instant>> nextDue =
         row -> seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id()));
     List<String> passed =
@@ -338,10 +331,7 @@ public record WorkListQueries(RequestContext request) {
             .map(CaseRow::id)
             .toList();
     Map<String, Instant> overdue =
-        request
-            .tx()
-            .dueDates()
-            .earliest(partnership(), scope, DueFilter.overdueAt(request.now()), passed);
+        new TaskQuery(request, scope).earliest(DueFilter.overdueAt(request.now()), passed);
     Map<String, String> names =
         new ListedReviewNames(request, progress.listings()).of(cases, reviews);
     return cases.stream()

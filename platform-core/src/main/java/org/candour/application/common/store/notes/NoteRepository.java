@@ -22,6 +22,9 @@ public interface NoteRepository {
    */
   List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int limit);
 
+  /** Returns everyone's open personal tasks in cases that are due before a day, soonest first. */
+  List<OwnNoteRow> everyonesTasks(PartnershipId partnership, LocalDate before);
+
   /** A case with the open tasks that one person has set for themselves in it. */
   record CaseWithTasks(CaseRow row, List<OwnTaskItem> ownTasks) {}
 
