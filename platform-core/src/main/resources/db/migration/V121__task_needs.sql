@@ -8,3 +8,7 @@ alter table open_task
 
 -- Home reads the deadlines of the national rules.
 alter table due add key due_rule (partnership, rule, due_at);
+
+-- Whether a task's date is a national deadline, and the ids of the steps that stop a review's clock, one to a line.
+alter table open_task add column national_date boolean not null default false invisible;
+alter table review_progress add column clock_steps text null invisible;

@@ -52,7 +52,15 @@ class ProgressRepositoryTest {
 
   private static ReviewProgressRow review(String id, Instant urgentAt) {
     ClockSnapshot clock =
-        new ClockSnapshot("Report due", DAY, NOW, StatutoryClock.Unit.WORKING_DAY, 15, false, true);
+        new ClockSnapshot(
+            "Report due",
+            List.of("decide", "report"),
+            DAY,
+            NOW,
+            StatutoryClock.Unit.WORKING_DAY,
+            15,
+            false,
+            true);
     return new ReviewProgressRow(
         id,
         "rapid",

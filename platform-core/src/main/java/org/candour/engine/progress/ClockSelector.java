@@ -52,7 +52,7 @@ record ClockSelector(ReviewStatus review, Instant now) {
           outstanding.isEmpty() ? Optional.empty() : deadline(undated ? outstanding : statuses);
       if (deadline.isPresent()) {
         String caption = undated ? ownCaption(deadline.get()) : clock.getKey();
-        return Optional.of(clock(caption, deadline.get(), covered));
+        return Optional.of(clock(caption, undated ? List.of() : steps, deadline.get(), covered));
       }
       from = until;
     }
@@ -61,7 +61,8 @@ record ClockSelector(ReviewStatus review, Instant now) {
 
   /** Returns the clock of these steps, whether or not it has stopped; empty until it starts. */
   Optional<StatutoryClock> started(String caption, List<Step> steps) {
-    return deadline(review.statusesOf(steps)).map(deadline -> clock(caption, deadline, steps));
+    return deadline(review.statusesOf(steps))
+        .map(deadline -> clock(caption, steps, deadline, steps));
   }
 
   /** Returns the steps of each clock, by its caption. */
@@ -185,11 +186,13 @@ record ClockSelector(ReviewStatus review, Instant now) {
         due.calculation().orElseThrow().anchor().day(), due.policyDay().orElseThrow());
   }
 
-  private StatutoryClock clock(String caption, StepDeadline deadline, List<Step> covered) {
+  private StatutoryClock clock(
+      String caption, List<Step> steps, StepDeadline deadline, List<Step> covered) {
     ClockScale scale = scale(deadline);
     LocalDate today = LondonTime.dayOf(now);
     return new StatutoryClock(
         caption,
+        steps.stream().map(Step::id).toList(),
         deadline,
         scale.start(),
         scale.firstDay(),

@@ -2,6 +2,7 @@ package org.candour.engine.progress;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
@@ -11,12 +12,14 @@ import org.candour.domain.time.WorkingCalendar;
  * The parts of a {@link StatutoryClock} that do not change as time passes, so that a list can store
  * it and show it on a later day.
  *
+ * @param steps as in {@link StatutoryClock}
  * @param dueBefore the first instant that counts as late
  * @param target whether the limit is only a target
  * @param countsClosures whether days on which only the office is closed count as working days
  */
 public record ClockSnapshot(
     String caption,
+    List<String> steps,
     LocalDate start,
     Instant dueBefore,
     StatutoryClock.Unit unit,
@@ -29,6 +32,7 @@ public record ClockSnapshot(
     DeadlineCalculation calculation = clock.deadline().calculation().orElseThrow();
     return new ClockSnapshot(
         clock.caption(),
+        clock.steps(),
         clock.start(),
         clock.deadline().dueBefore().orElseThrow(),
         clock.unit(),

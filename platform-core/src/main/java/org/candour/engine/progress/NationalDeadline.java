@@ -1,5 +1,6 @@
 package org.candour.engine.progress;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -278,14 +279,23 @@ public record NationalDeadline(
   }
 
   /**
-   * Returns the ids of the steps that stop a clock, if it times a report to the Panel; otherwise
-   * none. Such a deadline is national even if the policy sets it in a rule of its own.
+   * Whether a clock times a report to the Panel. Such a deadline is national even if the policy
+   * sets it in a rule of its own.
    */
-  public static Set<String> reportSteps(ReviewType type, String caption) {
-    List<Step> steps = ReviewProgress.stepsOfClock(type, caption);
-    return steps.stream().anyMatch(step -> timesReport(type, step.id()))
-        ? steps.stream().map(Step::id).collect(Collectors.toSet())
-        : Set.of();
+  public static boolean isForReport(ReviewType type, ClockSnapshot clock) {
+    return clock.unit() == StatutoryClock.Unit.WORKING_DAY
+        && !clock.target()
+        && clock.steps().stream().anyMatch(step -> timesReport(type, step));
+  }
+
+  /** Returns a review's running clock, if it times a report to the Panel. */
+  public static Optional<ClockSnapshot> reportClock(ReviewStatus review, Instant now) {
+    return review.isFinished() || !reportsToPanel(review.type())
+        ? Optional.empty()
+        : new ClockSelector(review, now)
+            .running()
+            .map(ClockSnapshot::of)
+            .filter(clock -> isForReport(review.type(), clock));
   }
 
   /** Whether a type of review sends its outcome to the Panel. */

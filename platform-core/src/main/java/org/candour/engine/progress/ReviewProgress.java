@@ -53,14 +53,6 @@ public record ReviewProgress(
     return PathwayOutline.of(type).stages();
   }
 
-  /**
-   * Returns the steps that stop the clock with this caption, in order; none if there is no such
-   * clock.
-   */
-  public static List<Step> stepsOfClock(ReviewType type, String caption) {
-    return PathwayOutline.of(type).clocks().getOrDefault(caption, List.of());
-  }
-
   /** Whether a step has a clock other than the one that measures the referral. */
   public static boolean isOnLaterClock(ReviewType type, Step step) {
     PathwayOutline outline = PathwayOutline.of(type);

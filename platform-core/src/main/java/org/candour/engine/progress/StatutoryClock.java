@@ -13,6 +13,8 @@ import org.candour.engine.assessment.StepDeadline;
  * The one time limit by which a review is currently measured.
  *
  * @param caption what is due, such as "Report due with the national Panel"
+ * @param steps the ids of the steps that stop it, in order; none while it shows one step's own
+ *     limit
  * @param deadline the deadline that it counts down to, with its calculation and rule
  * @param firstDay the date of day 1
  * @param length the number of units from start to due date
@@ -24,6 +26,7 @@ import org.candour.engine.assessment.StepDeadline;
  */
 public record StatutoryClock(
     String caption,
+    List<String> steps,
     StepDeadline deadline,
     LocalDate start,
     LocalDate firstDay,
@@ -35,6 +38,7 @@ public record StatutoryClock(
     boolean passed,
     List<Mark> marks) {
   public StatutoryClock {
+    steps = List.copyOf(steps);
     marks = List.copyOf(marks);
   }
 
@@ -67,7 +71,8 @@ public record StatutoryClock(
     all.add(new Mark(label, step, day, offset, done));
     all.sort(Comparator.comparing(Mark::day));
     return new StatutoryClock(
-        caption, deadline, start, firstDay, due, unit, length, position, elapsed, passed, all);
+        caption, steps, deadline, start, firstDay, due, unit, length, position, elapsed, passed,
+        all);
   }
 
   /** What a clock counts. */

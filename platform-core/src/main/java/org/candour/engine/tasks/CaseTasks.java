@@ -24,6 +24,8 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.validation.Authority;
 
@@ -56,6 +58,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         .forEach(task -> byCode.putIfAbsent(task.code(), task));
     for (ReviewStatus review : assessment.all()) {
       ReviewProgress progress = ReviewProgress.withoutClockOrPhase(review);
+      Optional<ClockSnapshot> report = NationalDeadline.reportClock(review, assessment.about());
       StepTasks stepTasks = new StepTasks(caseFile, assessment, review, pending);
       List<Task> steps =
           stepTasks.all().stream()
@@ -63,6 +66,11 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
               .filter(task -> !joint.repeatsRequest(task))
               .flatMap(task -> leavers.reassign(task).stream())
               .map(needs::applyTo)
+              .map(
+                  task ->
+                      report.filter(clock -> stops(task, clock)).isPresent()
+                          ? task.dueBy(task.timing().due().map(Task.Due::asNational))
+                          : task)
               .toList();
       stepTasks.invitation(steps).ifPresent(task -> byCode.put(task.code(), task));
       new TaskQueue(review, progress, unitPosts(review))
@@ -103,6 +111,13 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
   /** Returns the tasks on documents, as they were given to the people who were asked. */
   public List<RequestedTask> requested() {
     return new DocumentTasks(caseFile, assessment).requested();
+  }
+
+  /** Whether a task is for one of a clock's steps, and is due when the clock runs out. */
+  private static boolean stops(Task task, ClockSnapshot clock) {
+    return clock.steps().contains(task.step())
+        && !task.isTarget()
+        && task.dueBefore().equals(Optional.of(clock.dueBefore()));
   }
 
   /** While a publication is with a named person, its step is not a second task. */

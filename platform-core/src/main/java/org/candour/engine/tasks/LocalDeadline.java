@@ -10,7 +10,6 @@ import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.NationalDeadline;
-import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.StatutoryClock;
 
 /**
@@ -24,7 +23,7 @@ public final class LocalDeadline {
   /** Reads the deadline from a review's steps. */
   public static Optional<Instant> of(ReviewStatus review, StatutoryClock clock) {
     return earliest(
-        review.statusesOf(lastStep(review.type(), clock.caption()).stream().toList()).stream()
+        review.statusesOf(lastStep(review.type(), clock.steps()).stream().toList()).stream()
             .filter(step -> !step.isDone())
             .flatMap(step -> step.due().stream())
             .filter(due -> !due.target())
@@ -35,7 +34,7 @@ public final class LocalDeadline {
   /** Reads the deadline from a review's stored tasks, for a list. */
   public static Optional<Instant> of(ReviewType type, ClockSnapshot clock, List<Task> tasks) {
     return earliest(
-        lastStep(type, clock.caption()).stream()
+        lastStep(type, clock.steps()).stream()
             .flatMap(step -> tasks.stream().filter(task -> isFor(task, step, type)))
             .filter(task -> !task.isTarget())
             .flatMap(task -> task.dueBefore().stream()),
@@ -44,7 +43,7 @@ public final class LocalDeadline {
 
   /** Returns whether a clock can have such a deadline, so that a list reads tasks only if so. */
   public static boolean isPossible(ReviewType type, ClockSnapshot clock) {
-    return lastStep(type, clock.caption())
+    return lastStep(type, clock.steps())
         .filter(step -> step.limits().stream().anyMatch(limit -> limit.shape().hasDeadline()))
         .isPresent();
   }
@@ -60,8 +59,8 @@ public final class LocalDeadline {
   /**
    * Returns a clock's last step, if the clock has a national limit and that step only local ones.
    */
-  private static Optional<Step> lastStep(ReviewType type, String caption) {
-    List<Step> steps = ReviewProgress.stepsOfClock(type, caption);
+  private static Optional<Step> lastStep(ReviewType type, List<String> ids) {
+    List<Step> steps = ids.stream().flatMap(id -> type.step(id).stream()).toList();
     return steps.stream().anyMatch(LocalDeadline::hasNationalLimit)
         ? Optional.of(steps.get(steps.size() - 1)).filter(last -> !hasNationalLimit(last))
         : Optional.empty();

@@ -175,12 +175,13 @@ public record Task(
   }
 
   /**
-   * A due date. Only the tasks of a case's summary have the last two flags.
+   * A due date. Only the tasks of a case's summary have the last flag.
    *
    * @param before the first instant that counts as late
    * @param target whether it is only a target, which is never overdue
    * @param rule the id of the rule that sets it; empty if none does
-   * @param national whether a national rule sets it
+   * @param national whether a national rule sets it or, outside a summary, it is the date of a
+   *     report to the national Panel
    * @param ofReview whether it is the time limit of the review as a whole
    */
   public record Due(

@@ -37,7 +37,9 @@ record TaskFactory(ReviewStatus review, StepStatus status) {
   }
 
   private static Task.Due dateOf(StepDeadline due) {
-    return new Task.Due(due.dueBefore().orElseThrow(), due.target(), due.rule().id().value());
+    Task.Due date =
+        new Task.Due(due.dueBefore().orElseThrow(), due.target(), due.rule().id().value());
+    return due.rule().national() && !due.target() ? date.asNational() : date;
   }
 
   /**

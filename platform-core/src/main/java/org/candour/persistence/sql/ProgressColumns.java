@@ -39,6 +39,7 @@ final class ProgressColumns {
           "returns_requested",
           "returns_received",
           "clock_caption",
+          "clock_steps",
           "clock_start",
           "clock_due_at",
           "clock_unit",
@@ -74,6 +75,11 @@ final class ProgressColumns {
         row.returnsRequested(),
         row.returnsReceived(),
         clock.map(ClockSnapshot::caption).orElse(null),
+        clock
+            .map(ClockSnapshot::steps)
+            .filter(steps -> !steps.isEmpty())
+            .map(steps -> String.join("\n", steps))
+            .orElse(null),
         clock.map(ClockSnapshot::start).orElse(null),
         clock.map(ClockSnapshot::dueBefore).map(SqlTimestamps::forStorage).orElse(null),
         clock.map(ClockSnapshot::unit).map(Sql::code).orElse(null),
@@ -139,6 +145,9 @@ final class ProgressColumns {
         : Optional.of(
             new ClockSnapshot(
                 row.getString("clock_caption"),
+                Optional.ofNullable(row.getString("clock_steps")).stream()
+                    .flatMap(String::lines)
+                    .toList(),
                 row.getObject("clock_start", LocalDate.class),
                 due.get(),
                 constant(StatutoryClock.Unit.class, row.getString("clock_unit")),

@@ -23,7 +23,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
  * a limit and join the case afterwards, so their cost does not grow with the number of cases.
  */
 public record SqlProgressRepository(Sql sql) implements ProgressRepository {
-  static final String CASE_OF_ROW =
+  private static final String CASE_OF_ROW =
       " straight_join review_case c force index (primary) on c.partnership = r.partnership and c.id = r.subject";
 
   @Override
@@ -224,7 +224,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
     values.add(maximum);
     return sql.query(
-        "select r.*, r.national_due, r.returns_outside, r.delay_kind, r.delay_since, r.delay_review_by, r.review_name, r.named_tag, c.*"
+        "select r.*, r.national_due, r.returns_outside, r.delay_kind, r.delay_since, r.delay_review_by, r.review_name, r.named_tag, r.clock_steps, c.*"
             + from
             + " order by "
             + order

@@ -41,9 +41,9 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       " from open_task r force index (open_task_current) where r.partnership = ? and r.owes";
 
   /** A star leaves out the invisible columns. */
-  static final String SELECT =
+  private static final String SELECT =
       "select r.*, r.purpose, r.owner_name, r.rule, r.available_from, r.queued, r.followers, r.awaits_inputs,"
-          + " r.needed_at, r.needed_for";
+          + " r.needed_at, r.needed_for, r.national_date";
 
   private static final Comparator<Row> IN_CASE_ORDER =
       Comparator.comparing(Row::caseId).thenComparingInt(row -> row.task().rank().position());

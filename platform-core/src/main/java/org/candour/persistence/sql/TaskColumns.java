@@ -6,7 +6,6 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import org.candour.application.common.projection.ProgressProjector;
-import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
@@ -33,7 +32,8 @@ final class TaskColumns {
           "followers",
           "awaits_inputs",
           "needed_at",
-          "needed_for");
+          "needed_for",
+          "national_date");
 
   private TaskColumns() {}
 
@@ -58,7 +58,8 @@ final class TaskColumns {
         task.rank().followers(),
         task.rank().awaitsInputs(),
         task.timing().need().map(Task.Need::before).map(SqlTimestamps::forStorage).orElse(null),
-        task.timing().need().map(Task.Need::tasks).orElse(0));
+        task.timing().need().map(Task.Need::tasks).orElse(0),
+        task.isNational());
   }
 
   /** The required column {@code kind} has only these four values. */
@@ -84,17 +85,10 @@ final class TaskColumns {
     };
   }
 
-  static OpenTaskItem item(ResultSet row) throws SQLException {
-    return new OpenTaskItem(
-        row.getString("subject"),
-        row.getString("reference"),
-        SqlCaseRepository.parseSubject(row.getString("about")),
-        task(row));
-  }
-
   static Task task(ResultSet row) throws SQLException {
     boolean target = row.getBoolean("target");
     String rule = row.getString("rule");
+    boolean national = row.getBoolean("national_date");
     int heldUp = row.getInt("needed_for");
     return new Task(
         row.getString("review"),
@@ -105,7 +99,9 @@ final class TaskColumns {
         new Task.Timing(
             row.getObject("waiting_since", LocalDate.class),
             SqlTimestamps.read(row, "available_from"),
-            SqlTimestamps.read(row, "due_at").map(before -> new Task.Due(before, target, rule)),
+            SqlTimestamps.read(row, "due_at")
+                .map(before -> new Task.Due(before, target, rule))
+                .map(due -> national ? due.asNational() : due),
             SqlTimestamps.read(row, "needed_at").map(before -> new Task.Need(before, heldUp))),
         new Task.Rank(
             row.getInt("priority"),

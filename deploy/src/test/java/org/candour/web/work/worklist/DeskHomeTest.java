@@ -67,6 +67,19 @@ class DeskHomeTest {
         .containsSubsequence("Report due with the national Panel", "15 Jun", "National deadline");
   }
 
+  @Test
+  void labels_the_units_own_task_once_its_national_deadline_is_missed() {
+    runIslasCase();
+    String labelled = "#tasks li:contains(National deadline)";
+    assertThat(home(GRACE, Whose.TEAM).select(labelled)).isEmpty();
+
+    demo.waitDays(6);
+
+    assertThat(home(GRACE, Whose.TEAM).select(labelled).eachText())
+        .isNotEmpty()
+        .allMatch(line -> line.contains("was due 15 Jun"));
+  }
+
   private List<String> minutes(TenantUser user, Whose whose) {
     return home(user, whose).select("#tasks li:contains(returned minutes)").eachText();
   }

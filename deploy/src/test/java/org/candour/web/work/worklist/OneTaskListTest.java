@@ -145,11 +145,36 @@ class OneTaskListTest {
   }
 
   @Test
+  void a_national_deadline_that_the_council_missed_stays_on_home_with_its_label() {
+    refer(LocalDate.of(2026, 6, 5));
+
+    demo.waitDays(7);
+
+    HomePage page = HomePage.of(home(MANAGER), List.of());
+    WeekDay today = page.desk().get(0).week().get(0);
+    assertThat(today.name()).isEqualTo("Today");
+    assertThat(today.items())
+        .filteredOn(WeekDay.Item::national)
+        .singleElement()
+        .satisfies(
+            item -> {
+              assertThat(item.name()).isEqualTo("Submit the serious incident notification");
+              assertThat(item.about()).endsWith("Overdue, was due 12 Jun");
+            });
+    demo.waitDays(12);
+    assertThat(HomePage.of(home(MANAGER), List.of()).tasks().lines())
+        .as("the unit's tasks, whose dates are local")
+        .anyMatch(line -> line.due().text().equals("Overdue"))
+        .noneMatch(line -> line.about().contains("National deadline"));
+  }
+
+  @Test
   void home_has_a_deadline_that_a_late_referral_brought_forward_to_the_national_date() {
     String late = refer(LocalDate.of(2026, 5, 22));
     refer(LocalDate.of(2026, 6, 1));
 
     assertThat(home(MANAGER).desk().orElseThrow().week().national())
+        .filteredOn(row -> !row.overdue())
         .extracting(ListedTask::reference, this::label)
         .containsExactly(tuple(late, "Due 15 Jun"));
   }

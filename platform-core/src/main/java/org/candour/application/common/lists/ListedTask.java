@@ -243,6 +243,10 @@ public record ListedTask(
     return timing.overdue();
   }
 
+  public boolean isOverdueNational() {
+    return overdue() && task.filter(Task::isNational).isPresent();
+  }
+
   /** Returns the id of the rule that sets its date; empty if none does. */
   public String rule() {
     return task.flatMap(owed -> owed.timing().due()).map(Task.Due::rule).orElse("");

@@ -137,6 +137,7 @@ public record ProgressProjector(CaseFile caseFile, Assessment assessment) {
   private static ClockSnapshot fit(ClockSnapshot clock) {
     return new ClockSnapshot(
         fit(clock.caption()),
+        clock.steps(),
         clock.start(),
         clock.dueBefore(),
         clock.unit(),

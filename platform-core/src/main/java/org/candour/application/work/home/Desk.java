@@ -35,6 +35,7 @@ public record Desk(
   /**
    * Today and the next four working days.
    *
+   * @param national the national deadlines in that time, after those that others have missed
    * @param owed the first tasks that others owe in that time
    * @param promised those of the same, or of the overdue tasks, that are promised for another day
    *     in it

@@ -69,7 +69,10 @@ record DeskQuery(TaskQuery tasks, TeamTasks team, List<DueRow> recurring) {
         .entrySet()
         .removeIf(each -> each.getValue().equals(LondonTime.lastDay(each.getKey().dueBefore())));
     return new Desk.Week(
-        tasks.nationalThisWeek(),
+        Stream.concat(
+                late.stream().map(OthersTasks.Found::row).filter(ListedTask::isOverdueNational),
+                tasks.nationalThisWeek().stream())
+            .toList(),
         new MeetingsAheadQuery(request, tasks.scope()).until(LondonTime.endOf(last)),
         owed.stream().map(OthersTasks.Found::row).toList(),
         promised);

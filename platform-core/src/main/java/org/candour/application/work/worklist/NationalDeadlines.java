@@ -19,7 +19,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.NationalDeadline;
-import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -31,7 +30,7 @@ record NationalDeadlines(TaskQuery query, MergedTasks.Stored deadlines) {
   private static final int MOST = 15;
 
   /** A report's row, which stands for every step that stops its clock. */
-  private record Report(ListedTask row, String review, Set<String> steps) {
+  private record Report(ListedTask row, String review, List<String> steps) {
     boolean covers(ListedTask other) {
       return other.reference().equals(row.reference())
           && other.dueBefore().equals(row.dueBefore())
@@ -70,13 +69,17 @@ record NationalDeadlines(TaskQuery query, MergedTasks.Stored deadlines) {
             item ->
                 item.row().clock().stream()
                     .filter(
-                        clock -> clock.unit() == StatutoryClock.Unit.WORKING_DAY && !clock.target())
-                    .map(clock -> report(item, clock, types)))
-        .filter(report -> !report.steps().isEmpty())
+                        clock ->
+                            types.stream()
+                                .anyMatch(
+                                    type ->
+                                        type.id().equals(item.row().type())
+                                            && NationalDeadline.isForReport(type, clock)))
+                    .map(clock -> report(item, clock)))
         .toList();
   }
 
-  private Report report(ReviewItem item, ClockSnapshot clock, List<ReviewType> types) {
+  private Report report(ReviewItem item, ClockSnapshot clock) {
     RequestContext request = query.request();
     String reference = item.inCase().reference();
     return new Report(
@@ -89,10 +92,7 @@ record NationalDeadlines(TaskQuery query, MergedTasks.Stored deadlines) {
             TaskPaths.of("cases", reference),
             ListedTask.Timing.of(new Task.Due(clock.dueBefore(), false, ""), request.now())),
         item.row().review(),
-        types.stream()
-            .filter(type -> type.id().equals(item.row().type()))
-            .flatMap(type -> NationalDeadline.reportSteps(type, clock.caption()).stream())
-            .collect(Collectors.toSet()));
+        clock.steps());
   }
 
   private Stream<ListedTask> setByNationalRules(LocalDate last) {

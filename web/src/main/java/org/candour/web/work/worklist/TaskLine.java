@@ -60,8 +60,13 @@ public record TaskLine(String name, String href, String about, DueLabel due) {
                         ? OfficerLabels.ofTask(found, reader)
                         : "")
             .orElse(team ? "Anyone’s task" : "");
+    // This week has the national deadline until it is missed.
     String about =
-        Stream.of(line.about(), task.isFrom(ListedTask.Source.TO_DO) ? "To-do" : "", officer)
+        Stream.of(
+                task.isOverdueNational() ? "National deadline" : "",
+                line.about(),
+                task.isFrom(ListedTask.Source.TO_DO) ? "To-do" : "",
+                officer)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" · "));
     boolean plain =

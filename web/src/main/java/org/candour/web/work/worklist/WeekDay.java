@@ -102,10 +102,17 @@ public record WeekDay(String name, String date, List<Item> items, List<Link> mor
         view);
   }
 
+  /** One that was missed stays under today until it is met. */
   private static Dated national(ListedTask task, HomeToday view) {
+    LocalDate today = LondonTime.dayOf(view.now());
+    String missed = task.overdue() ? "Overdue, was due " + CaseDates.brief(dayOf(task), today) : "";
     return new Dated(
-        dayOf(task),
-        new Item(task.name(), TaskLine.href(task, view.caller()), true, about(task, view)));
+        task.overdue() ? today : dayOf(task),
+        new Item(
+            task.name(),
+            TaskLine.href(task, view.caller()),
+            true,
+            TaskLine.join(" · ", about(task, view), missed)));
   }
 
   private static Dated meeting(ListRows.MeetingRow meeting, HomeToday view) {

@@ -157,6 +157,7 @@ class HomePageTest {
     ClockSnapshot clock =
         new ClockSnapshot(
             "Report due",
+            List.of("report"),
             TODAY.plusDays(daysLeft - 21L),
             LondonTime.endOf(TODAY.plusDays(daysLeft)),
             StatutoryClock.Unit.WORKING_DAY,
