@@ -30,6 +30,8 @@ final class OptionalControls {
         .shown(
             "button:not(.govuk-button--warning), a.govuk-back-link, .cd-title a:matchesOwn(^Change$)")
         .stream()
+        // The case's banner is on every page, and is no part of the form.
+        .filter(control -> control.closest(".cd-identity") == null)
         .filter(control -> !page.greenButtons().contains(control))
         .filter(
             control ->

@@ -10,7 +10,7 @@ import org.jsoup.nodes.Element;
 /** A page as someone without JavaScript sees it. Their typing changes its fields. */
 record Page(URI url, int status, Document html) {
   private static final String GREEN =
-      ".govuk-button:not(.govuk-button--secondary, .govuk-button--warning)";
+      ".govuk-button:not(.govuk-button--secondary, .govuk-button--warning, .govuk-button--inverse)";
 
   Element main() {
     return Objects.requireNonNullElse(html.selectFirst("main"), html.body());
