@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.CaseListings;
@@ -92,7 +91,6 @@ public record WaitingQuery(RequestContext request) {
             .of(found.stream().flatMap(each -> each.caseId().stream()).distinct().toList());
     Map<String, Chase> outside =
         found.stream().allMatch(each -> each.caseId().isPresent()) ? Map.of() : chasesWithoutCase();
-    Set<String> national = TaskQuery.of(request).nationalRules();
     TaskContacts contacts = new TaskContacts(request);
     List<WaitingItem> items = new ArrayList<>();
     for (OthersTasks.Found each : found) {
@@ -110,7 +108,7 @@ public record WaitingQuery(RequestContext request) {
               contact,
               chase,
               chase.map(last -> request.data().nameOf(new PersonId(last.by()))).orElse(""),
-              national.contains(row.rule()) && !task.isTarget()));
+              task.isNational()));
     }
     items.sort(WaitingItem.mostPressing(request.today()));
     return items;

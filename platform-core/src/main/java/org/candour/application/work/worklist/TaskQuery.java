@@ -263,7 +263,7 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   }
 
   /** Returns the ids of the national rules that set a time limit, in any version of the policy. */
-  public Set<String> nationalRules() {
+  Set<String> nationalRules() {
     return request.data().history().versions().stream()
         .flatMap(framework -> framework.pathways().stream())
         .flatMap(type -> type.steps().stream())
