@@ -171,17 +171,21 @@ record MailComposer(MailEnqueuer context) {
   }
 
   /**
-   * Returns each matter once, the soonest due first. A new request is worded as one even if a
-   * reminder of it is already waiting, because the recipient has not yet been asked.
+   * Chooses between two notifications of one matter. A new request is worded as one, because the
+   * recipient has not yet been asked. Their own task is never worded as someone else's.
    */
+  private static OutboxRow toWord(OutboxRow earlier, OutboxRow later) {
+    MailKind first = MailKind.of(earlier.kind());
+    boolean isOwn = first.isTask() && MailKind.of(later.kind()) == MailKind.UNDONE;
+    return first == MailKind.YOURS || isOwn ? earlier : later;
+  }
+
+  /** Returns each matter once, the soonest due first. */
   private List<MailItem> items(List<OutboxRow> rows, MailItemRenderer renderer) {
     Map<String, OutboxRow> byMatter = new HashMap<>();
     for (OutboxRow row : rows) {
       if (!isExpired(row) && !STANDALONE_KINDS.contains(MailKind.of(row.kind()))) {
-        byMatter.merge(
-            row.subject() + "/" + row.about(),
-            row,
-            (earlier, later) -> MailKind.of(earlier.kind()) == MailKind.YOURS ? earlier : later);
+        byMatter.merge(row.subject() + "/" + row.about(), row, MailComposer::toWord);
       }
     }
     Map<String, MailItem> items = new LinkedHashMap<>();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
@@ -141,6 +142,23 @@ class ReminderScheduleTest {
                     new StepMailSettings(
                         Optional.of(schedule(Reminder.before(1), reminder(2, true, NURSE, CHIEF))),
                         Optional.empty())))));
+  }
+
+  @Test
+  void an_owner_whom_the_policy_also_alerts_is_told_that_the_work_is_her_own(TestStore db) {
+    Owner police = new Owner.OfAgency("police", "Police");
+    // One day's notifications have no fixed order, so the test takes eight days.
+    Reminder[] daily =
+        IntStream.rangeClosed(1, 8)
+            .mapToObj(day -> reminder(day, false, NURSE, police))
+            .toArray(Reminder[]::new);
+    assertThat(remindersByDay(db, policy(schedule(daily), Map.of())).values())
+        .hasSize(8)
+        .allSatisfy(
+            day ->
+                assertThat(day)
+                    .contains("nurse: UNDONE", "officer: LATE")
+                    .doesNotContain("officer: UNDONE"));
   }
 
   @Test
