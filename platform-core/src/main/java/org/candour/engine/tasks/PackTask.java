@@ -77,6 +77,15 @@ public final class PackTask {
                     : Optional.empty());
   }
 
+  /** Whether a step is the duty to send the papers for a meeting that has been booked. */
+  static boolean isForBookedMeeting(Step step, ReviewStatus review) {
+    return step instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS)
+            .flatMap(review::step)
+            .flatMap(StepStatus::planned)
+            .isPresent();
+  }
+
   private static boolean coversPapers(StepStatus status, String decision) {
     return status.step() instanceof Step.Obligation duty
         && duty.completedBy(MeetingTask.Kind.PAPERS).equals(Optional.of(decision))

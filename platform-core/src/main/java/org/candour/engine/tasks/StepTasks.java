@@ -354,10 +354,12 @@ record StepTasks(
 
   /**
    * Returns the returns that a step works on, while none has arrived. Such a duty opens with the
-   * returns, in their stage, and is needed until the same decision.
+   * returns, in their stage, and is needed until the same decision. A booked meeting needs its
+   * papers even if no return comes.
    */
   private Optional<StepStatus> awaitedReturns(Step step) {
     if (step.guard().neededUntil().isEmpty()
+        || PackTask.isForBookedMeeting(step, review)
         || step.labels().stage().isEmpty()
         || StatutoryNotices.of(review.type()).includes(step.id())
         || step.owner() instanceof Owner.ByAgency) {

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -56,6 +58,30 @@ public record TaskNeeds(Assessment assessment) {
   }
 
   private Optional<Task.Need> of(Task task, ReviewStatus review) {
+    return Stream.concat(forDueDate(task, review).stream(), forMeetings(task, review))
+        .min(Comparator.comparing(Task.Need::sortsAt));
+  }
+
+  /** Work for a decision is needed by the meeting that is booked to take it. */
+  private static Stream<Task.Need> forMeetings(Task task, ReviewStatus review) {
+    Optional<String> papersFor = PackTask.papersFor(task, review);
+    return review.steps().stream()
+        .filter(status -> status.planned().isPresent() && isUndecided(status))
+        .filter(
+            status ->
+                papersFor.equals(Optional.of(status.step().id()))
+                    || holdsUp(task, status.step().id(), review)
+                    || serves(task, status.step().id(), review))
+        .flatMap(status -> status.planned().stream())
+        .map(meeting -> new Task.Need(LondonTime.endOf(meeting.day()), 0));
+  }
+
+  private static boolean isUndecided(StepStatus status) {
+    return !(status.step() instanceof Step.Obligation)
+        && (status.state() == StepStatus.State.WAITS || status.state() == StepStatus.State.OPEN);
+  }
+
+  private Optional<Task.Need> forDueDate(Task task, ReviewStatus review) {
     Map<String, Instant> dates = new HashMap<>();
     for (StepDeadline due : assessment.open()) {
       if (due.review().equals(review.review())) {

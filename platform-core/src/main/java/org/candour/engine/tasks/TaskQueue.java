@@ -66,6 +66,11 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
         && !task.rank().queued()
         && !StatutoryNotices.of(review.type()).includes(task.step())
         && task.timing().from().isEmpty()
+        && review
+            .type()
+            .step(task.step())
+            .filter(step -> PackTask.isForBookedMeeting(step, review))
+            .isEmpty()
         && Set.of(Task.Kind.DO, Task.Kind.CHASE, Task.Kind.REQUEST_RETURNS).contains(task.kind());
   }
 
