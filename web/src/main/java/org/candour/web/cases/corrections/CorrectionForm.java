@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.LogEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -174,7 +177,22 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
                 .filter(referral -> referral.acceptance().isEmpty())
                 .isPresent(),
         dependents.stream().map(step -> step.step().doneName()).toList(),
-        effectsInLog());
+        Stream.concat(effectsInLog().stream(), copiesInPapers()).toList());
+  }
+
+  /** Names the attachments of a saved email that were copied, because the copies outlast it. */
+  private Stream<String> copiesInPapers() {
+    Set<String> papers = FileView.generalHashes(view.history());
+    return Journal.of(view.history())
+        .active(LogEvent.LogFileAttached.class)
+        .filter(file -> file.entry() == originalEntry().sequence())
+        .filter(file -> papers.contains(file.textOf(AttachedFile.HASH)))
+        .map(
+            file ->
+                "The copy of “"
+                    + file.displayTextOf(AttachedFile.NAME)
+                    + "” will stay in the case’s papers, where everyone who reads the whole case"
+                    + " can open it and it can go in packs. To remove it, withdraw that file too.");
   }
 
   /** Says what becomes of the to-do and the promise of an entry in the log, if it is withdrawn. */

@@ -15,11 +15,14 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -193,5 +196,45 @@ class CorrectionFormTest {
     assertTrue(new CorrectableEntry(view, opening).mayChangeTime());
     assertFalse(finding.mayChangeTime());
     assertTrue(finding.mayBeWithdrawn());
+  }
+
+  @Test
+  void says_which_attachments_of_a_withdrawn_email_stay_in_the_papers() {
+    CasePageFixture scenes = CasePageFixture.any();
+    scenes.with(new LogEvent.LogEntryAdded(Map.of(LogEvent.FROM, new Value.Text("Sam"))));
+    JournalEntry email = entry(scenes.view(), LogEvent.LogEntryAdded.class);
+    AttachedFile file = new AttachedFile("a", "text/plain", 1, "", Optional.empty());
+    scenes.with(
+        new LogEvent.LogFileAttached(email.sequence(), false, file, named("Statement.txt")),
+        new LogEvent.LogFileAttached(email.sequence(), false, file, named("Rota.txt")));
+    assertThat(withdrawal(scenes, email)).doesNotContain("case’s papers");
+
+    scenes.with(
+        new FileEvent.FileAttached(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            file,
+            named("Statement.txt"),
+            Optional.empty()));
+    assertThat(withdrawal(scenes, email))
+        .contains("The copy of “Statement.txt” will stay in the case’s papers")
+        .doesNotContain("“Rota.txt”");
+
+    scenes.with(
+        new Corrected(
+            entry(scenes.view(), FileEvent.FileAttached.class).sequence(),
+            Corrected.WITHDRAWN,
+            Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
+    assertThat(withdrawal(scenes, email)).doesNotContain("case’s papers");
+  }
+
+  private static Map<String, Value> named(String name) {
+    return Map.of(
+        AttachedFile.NAME, new Value.Text(name), AttachedFile.HASH, new Value.Text("of " + name));
+  }
+
+  private static String withdrawal(CasePageFixture scenes, JournalEntry entry) {
+    return render(form(scenes.view(), entry, "field", "withdrawn").orElseThrow());
   }
 }
