@@ -2,6 +2,7 @@ package org.candour.deploy.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.util.List;
@@ -74,6 +75,22 @@ class CasePageLayoutIT extends AbstractPageSweep {
     assertAccessible(page, "summary-phone");
     page.getByText("This case: Summary").click();
     assertThat(page.locator("#case-tabs").isVisible()).isTrue();
+  }
+
+  @Test
+  void keeps_its_banner_readable_on_a_phone_whichever_detail_is_long() {
+    page.navigate(demoCase(signedIn("mk-together", "Grace Adeyemi"), "Raymond Tolley"));
+    page.setViewportSize(390, PHONE_SCREEN);
+    List<Locator> details = page.locator(".cd-identity dd").all();
+    assertThat(details).hasSizeGreaterThan(3);
+
+    for (Locator detail : details) {
+      detail.evaluate(
+          "dd => dd.textContent = 'Grace Adeyemi (Martin Ellery covers until 15 Jan 2027)'");
+
+      assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+      assertThat(details).allMatch(each -> each.boundingBox().width >= 100);
+    }
   }
 
   private double top(String selector) {
