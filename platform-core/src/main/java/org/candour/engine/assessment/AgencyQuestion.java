@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.QuestionEvent.QuestionAsked;
-import org.candour.domain.journal.QuestionEvent.QuestionChased;
 import org.candour.domain.journal.QuestionEvent.QuestionReplied;
 import org.candour.domain.journal.QuestionEvent.QuestionWithdrawn;
 import org.candour.domain.journal.ReviewStepKey;
@@ -24,10 +23,8 @@ import org.candour.engine.validation.KnownEntry;
  * A question to one agency about its return. Every page and response takes its status from here.
  *
  * @param entry the entry that asked it
- * @param chased the day of the latest reminder that a person sent
  */
-public record AgencyQuestion(
-    KnownEntry entry, Optional<KnownEntry> reply, Optional<LocalDate> chased, Status status) {
+public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Status status) {
   /** The status of a question, most urgent first. */
   public enum Status {
     LATE,
@@ -92,22 +89,18 @@ public record AgencyQuestion(
   private static AgencyQuestion read(
       KnownEntry asked, List<KnownEntry> entries, Status unanswered) {
     Optional<KnownEntry> reply = Optional.empty();
-    Optional<LocalDate> chased = Optional.empty();
     Status status = unanswered;
     for (KnownEntry known : entries) {
       if (known.event() instanceof QuestionReplied replied
           && replied.question() == asked.sequence()) {
         reply = Optional.of(known);
         status = Status.REPLIED;
-      } else if (known.event() instanceof QuestionChased chase
-          && chase.question() == asked.sequence()) {
-        chased = Optional.of(known.happened().day());
       } else if (known.event() instanceof QuestionWithdrawn withdrawal
           && withdrawal.question() == asked.sequence()) {
         status = Status.WITHDRAWN;
       }
     }
-    return new AgencyQuestion(asked, reply, chased, status);
+    return new AgencyQuestion(asked, reply, status);
   }
 
   public long id() {

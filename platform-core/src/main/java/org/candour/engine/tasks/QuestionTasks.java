@@ -39,6 +39,14 @@ public final class QuestionTasks {
         Task.Rank.FIRST);
   }
 
+  /** Returns the {@link Task#code} of replying to a question. */
+  public static String codeOf(AgencyQuestion question) {
+    return Task.code(
+        question.asked().review(),
+        STEP + question.id(),
+        new Owner.OfAgency(question.agency(), "").code());
+  }
+
   /** Returns the id of the question that a task is about; empty for any other kind of task. */
   public static Optional<Long> questionOf(Task task) {
     return task.kind() == Task.Kind.ANSWER_QUESTION

@@ -6,9 +6,11 @@ import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.ChaseText;
 import org.candour.web.cases.ReturnUrls;
 
 /**
@@ -78,7 +80,9 @@ public record QuestionCard(
         + " on "
         + LondonTime.format(question.askedOn())
         + "."
-        + question.chased().map(day -> " Reminded on " + LondonTime.format(day) + ".").orElse("");
+        + ChaseText.inCase(view, QuestionTasks.codeOf(question), question.status().isOwed())
+            .map(chase -> " " + chase + ".")
+            .orElse("");
   }
 
   private static String replied(AgencyQuestion question, KnownEntry reply, CaseView view) {

@@ -12,7 +12,7 @@ import org.candour.web.common.Link;
  *
  * @param contacts who can respond, with their telephone numbers; shown to the business unit only
  * @param detail the due date, how late it is, or the date received or closed
- * @param note the answer given, why it was closed, or when the agency was last reminded
+ * @param note the answer given, why it was closed, or the last chase and its promise
  * @param warning the answers that are not those that the policy needs; may be empty
  * @param author who sent it; empty until it is received
  * @param contents how many events and files it has; may be empty

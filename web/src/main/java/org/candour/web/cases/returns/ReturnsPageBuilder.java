@@ -21,7 +21,6 @@ import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -41,6 +40,7 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ChaseText;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.LateWorkLine;
 import org.candour.web.cases.ReturnUrls;
@@ -430,22 +430,10 @@ public record ReturnsPageBuilder(
   }
 
   private String lastContact(AgencyReturn of) {
-    Optional<String> chased =
-        view.history().stream()
-            .filter(
-                entry ->
-                    entry.event() instanceof AgencyEvent.AgenciesAsked asked
-                        && asked.again()
-                        && asked.review().equals(of.review().review())
-                        && asked.step().equals(of.duty().id())
-                        && asked.agencies().contains(of.agency()))
-            .map(entry -> entry.metadata().recorded())
-            .max(Comparator.naturalOrder())
-            .map(at -> "Chased " + brief(LondonTime.dayOf(at)));
+    String task = of.review().review() + "/" + of.duty().id() + "/agency:" + of.agency();
+    Optional<String> chased = ChaseText.inCase(view, task, of.status().isOwed());
     Optional<String> emailed =
-        Optional.ofNullable(
-                lastEmailed.get(
-                    of.review().review() + "/" + of.duty().id() + "/agency:" + of.agency()))
+        Optional.ofNullable(lastEmailed.get(task))
             .map(at -> "Last emailed " + brief(LondonTime.dayOf(at)));
     return Stream.concat(chased.stream(), emailed.stream()).collect(Collectors.joining(". "));
   }

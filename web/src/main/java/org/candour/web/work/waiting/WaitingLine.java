@@ -8,9 +8,9 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.waiting.WaitingItem;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.tasks.Chase;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.ChaseText;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 
@@ -55,9 +55,7 @@ public record WaitingLine(
             .map(day -> "Was due " + CaseDates.brief(day, today))
             .orElse(""),
         item.chase()
-            .map(
-                last ->
-                    (last.called() ? "Called " : "Reminded ") + CaseDates.brief(last.day(), today))
+            .map(last -> ChaseText.last(last, today))
             .orElse(item.contact().isPresent() ? "Not chased" : ""),
         item.chase()
             .map(
@@ -67,16 +65,6 @@ public record WaitingLine(
                             ? "you"
                             : item.chasedBy()))
             .orElse(""),
-        item.chase().flatMap(last -> promise(last, today)).orElse(""));
-  }
-
-  private static Optional<String> promise(Chase chase, LocalDate today) {
-    return chase
-        .promised()
-        .map(
-            day ->
-                "Promised for "
-                    + CaseDates.inSentence(day, today)
-                    + (chase.awaitsPromise(today) ? "" : ", not received"));
+        item.chase().flatMap(last -> ChaseText.promise(last, today)).orElse(""));
   }
 }
