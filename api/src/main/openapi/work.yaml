@@ -258,7 +258,8 @@ paths:
       summary: List the tasks that others owe
       description: >
         For the business unit. It lists the ready tasks of everyone else, including actions and recurring duties, 50 to a
-        page. The pages go by due date.
+        page. The pages go by due date. A reply that an outside body owes is always listed. It has no contact, and a reminder of it is
+        refused.
       parameters:
         - { name: due, in: query, description: "`soon` is what is overdue or due within 10 working days. `all` adds later and undated tasks.", schema: { type: string, enum: [soon, all], default: soon } }
         - $ref: "#/components/parameters/page"

@@ -66,7 +66,7 @@ journeys:
   mk-child-practice-review: { policy: mk-together, type: Rapid Review (child), answers: { ^Also do now: all } }
   mk-adult-review: { policy: mk-together, type: Rapid Review (adult), age: 45, answers: { ^The person concerned: An adult } }
   mk-domestic-homicide-review:
-    { policy: mk-together, type: Rapid Review (domestic homicide), age: 45,
+    { policy: mk-together, type: Rapid Review (domestic homicide), age: 45, choose once: [Resubmit],
       answers: { ^The person concerned: An adult, ^The death: "Yes", caused the death: A relative } }
   mk-learning-exercise: { policy: mk-together, type: Collaborative Learning Exercise, answers: { statutory review instead: "No" } }
   mk-death-in-care: { policy: mk-together, type: Notice of a death in care, answers: { looked after: "Yes" } }

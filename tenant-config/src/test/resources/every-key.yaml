@@ -268,7 +268,7 @@ reviews:
         by: day 14
         of: referral
         target: no
-        outcomes: { agrees: { name: Agrees, then: goes on, closes: no, may be reconsidered: no, decides instead: none }, challenges: { name: Does not, then: goes back, reopens: [notify], the rest stands: yes } }
+        outcomes: { agrees: { name: Agrees, then: goes on, closes: no, may be reconsidered: no, needs a new version: no, decides instead: none }, challenges: { name: Does not, then: goes back, reopens: [notify], the rest stands: yes } }
         silence means: waits
         returns: once
       told: { duty: Told, who: every agency, rule: WS-A-01, answers: { yes: So it is, no: It is not } }

@@ -4501,10 +4501,17 @@ $defs:
         description: Whether the decision, which stands, can be made again until a later step is completed. The default is no.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
+      needs a new version:
+        title: Must the document be amended before it is published?
+        description: Whether an outside body's approval holds publication until a newer version is signed off, or a reason is
+          given. The default is no.
+        $ref: '#/$defs/yes or no'
+        examples: ['yes']
       the rest stands:
         title: Are only that decision and this response repeated?
         description: Whether only the returned decision and this response are repeated. By default, every endorsement and later
-          step is repeated too.
+          step is repeated too. In an outside body's approval of a document, it also limits `reopens` to the steps that lead to
+          the reply.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
       reopens:

@@ -1530,7 +1530,7 @@ reviews:
       executive-oversight:
         duty: Agreed actions presented to the Executive
         task: Present the agreed actions to the Executive
-        done: Agreed actions presented to the Executive
+        done: Agreed actions passed to the Executive
         who: business-manager
         stage: Actions
         after: [actions-agreed]

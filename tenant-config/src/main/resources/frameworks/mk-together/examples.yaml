@@ -2157,21 +2157,44 @@ examples:
     from: death-report-signed-off
     given: [{ reach: partnership-considers }, { decide: partnership-considers, option: considered, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }]
     rows:
-      - { then: { steps: { quality-assured: open, publication: waits } } }
-      - { when: { do: quality-assured }, then: { steps: { publication: open } } }
+      - { then: { steps: { sent-to-home-office: open, home-office-reply: waits, publication: waits } } }
+      - { name: Sending it is not its approval, when: { do: sent-to-home-office }, then: { steps: { home-office-reply: open, publication: waits } } }
+      - { name: There is no reply before it is sent, when: { endorse: home-office-reply, outcome: publish }, then: { refused: [NA-D-10] } }
+
+  death-home-office-replies:
+    name: The Home Office's reply allows publication, or has the report written again while the actions carry on
+    rules: [NA-D-10]
+    from: death-report-signed-off
+    given:
+      - { decide: partnership-considers, option: considered, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }
+      - { reach: learning }
+      - { do: sent-to-home-office }
+    rows:
+      - { when: { endorse: home-office-reply, outcome: publish }, then: { steps: { publication: open } } }
+      - { when: { endorse: home-office-reply, outcome: amend }, then: { steps: { publication: open } } }
+      - { when: { endorse: home-office-reply, outcome: resubmit }, then: { steps: { draft-report: open, final-report: waits, sent-to-home-office: waits, action-plan: met, publication: waits } } }
+
+  death-national-notices:
+    name: The Home Office is told of the decision, and the Domestic Abuse Commissioner is sent the report
+    rules: [NA-D-11, NA-D-13]
+    from: death-report-signed-off
+    then:
+      steps: { home-office-told: open, commissioner-told: open }
+      tells: { home-office-told: [Home Office], commissioner-told: [Domestic Abuse Commissioner] }
 
   death-assured-before-considered:
     name: Quality assurance by the Home Office does not replace consideration by the partnership
     rules: [NA-D-10, MK-G-17]
     from: death-report-signed-off
-    when: { do: quality-assured }
-    then: { steps: { quality-assured: met, publication: waits }, tells: { quality-assured: [Home Office] } }
+    given: [{ do: sent-to-home-office }]
+    when: { endorse: home-office-reply, outcome: publish }
+    then: { steps: { home-office-reply: met, publication: waits }, tells: { sent-to-home-office: [Home Office] } }
 
   death-not-assured-before-sign-off:
     name: The report goes to the Home Office only after it is signed off
     rules: [NA-D-10]
     from: death-review-decided
-    when: { do: quality-assured }
+    when: { do: sent-to-home-office }
     then: { refused: [NA-D-10] }
 
   death-report-signed-off:

@@ -10,16 +10,19 @@ to be reviewed by: 2025-10-01
 changes: >-
   Ninth version.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
+  In a domestic homicide review, sending the report to the Home Office and recording its reply are separate steps. The Home Office is told of the decision, the Domestic Abuse Commissioner is sent the report, and the report can have a summary.
+  The notice about the rapid review log no longer says that the log was sent.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
+  Domestic Violence Act: "Domestic Violence, Crime and Victims Act 2004"
   Handbook: MK Together Partnership Handbook, October 2024
   Thresholds: MK Together Collaborative Learning Threshold and Process Document
   Government guidance: Guidance on GOV.UK
   Panel website: Website of the Child Safeguarding Practice Review Panel
   Suggested practice: Practice suggested in Candour's help
 
-national documents: [Domestic abuse guidance, Government guidance, Panel website]
+national documents: [Domestic abuse guidance, Domestic Violence Act, Government guidance, Panel website]
 national rules: [MK-E-01, MK-E-02, MK-E-04, MK-E-05, MK-E-07, MK-F-01, MK-H-02, MK-H-06, MK-H-15, MK-K-01, MK-K-04, MK-K-05, MK-K-08, MK-K-09, MK-P-02]
 
 calendar:
@@ -117,6 +120,7 @@ national panel: national-panel
 outside:
   national-panel: Child Safeguarding Practice Review Panel
   home-office: Home Office
+  abuse-commissioner: Domestic Abuse Commissioner
   ofsted: Ofsted
   education-secretary: Secretary of State for Education
 
@@ -1217,10 +1221,10 @@ reviews:
             of: referral
       exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
       log-copied:
-        duty: Rapid review log copied
-        task: Send a copy of the rapid review log
-        done: Rapid review log sent
-        guidance: ["The log is the panel's record of the rapid review and its outcome."]
+        duty: Chair told that the rapid review log is ready
+        task: Tell the Review Group's chair that the log is ready
+        done: Review Group's chair told that the log is ready
+        guidance: ["The log is the panel's record of the rapid review and its outcome. Candour's email does not include it, so send the chair a copy securely."]
         who: mk-together-team
         after: [scrutineer]
         rule: MK-K-06
@@ -1229,6 +1233,7 @@ reviews:
         level: remind
         assumed: The rapid review report is the national Panel's copy.
         tells: [chair of review-group]
+        notice says: The panel has completed a rapid review. This email does not include its log, which you can get from the MK Together Team.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       national-panel-outcome:
         duty: National Panel notified of the outcome
@@ -1853,7 +1858,7 @@ reviews:
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
-      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
+      log-copied: { duty: Chair told that the rapid review log is ready, task: Tell the Review Group's chair that the log is ready, done: Review Group's chair told that the log is ready, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], notice says: "The panel has completed a rapid review. This email does not include its log, which you can get from the MK Together Team.", limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome. Candour's email does not include it, so send the chair a copy securely."] }
       communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
       best-value:
         duty: Quotes considered for best value
@@ -2274,7 +2279,7 @@ reviews:
             of: referral
             extension: { by: lcrp, rule: MK-H-09 }
         options:
-          dhr: { name: Domestic Homicide Review, called: Domestic Homicide Review, counts as: statutory-review, leads to: domestic abuse death review }
+          dhr: { name: Domestic Homicide Review, called: Domestic Homicide Review (Domestic Abuse Related Fatality Review), counts as: statutory-review, leads to: domestic abuse death review }
           cle: { name: Collaborative Learning Exercise, counts as: learning-exercise }
           nfa: { name: No further action, counts as: no-further-action }
         if they disagree: domestic-homicide-threshold
@@ -2328,8 +2333,21 @@ reviews:
         notice says: A rapid review has reached an outcome.
         limits: [{ rule: MK-H-13, by: day 15, of: referral }]
       exercise-opened: { duty: Collaborative Learning Exercise opened, task: Open the Collaborative Learning Exercise, done: Collaborative Learning Exercise opened, who: mk-together-team, stage: Decision, after: [{ recommendation: cle }, outcome-to-review-group], rule: MK-G-10, done by opening: learning-exercise, decided as: accepted }
-      log-copied: { duty: Rapid review log copied, task: Send a copy of the rapid review log, done: Rapid review log sent, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome."] }
+      log-copied: { duty: Chair told that the rapid review log is ready, task: Tell the Review Group's chair that the log is ready, done: Review Group's chair told that the log is ready, who: mk-together-team, after: [scrutineer], rule: MK-K-06, tells: [chair of review-group], notice says: "The panel has completed a rapid review. This email does not include its log, which you can get from the MK Together Team.", limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["The log is the panel's record of the rapid review and its outcome. Candour's email does not include it, so send the chair a copy securely."] }
       communications-and-legal: { duty: Communications and Legal teams notified, task: Notify the Communications and Legal teams, done: Communications and Legal teams notified, who: mk-together-team, after: [scrutineer], rule: MK-K-07, tells: [MKCC Communications, MKCC Legal], limits: [{ rule: MK-H-13, by: day 15, of: referral }], guidance: ["This is for their information. You do not need to wait for a reply."] }
+      home-office-told:
+        duty: Home Office notified of the decision
+        task: Notify the Home Office of the decision
+        done: Home Office notified of the decision
+        who: mk-together-team
+        after: [scrutineer]
+        rule: NA-D-13
+        says: The Home Office is notified of the decision on whether to hold a review.
+        cites: "Domestic abuse guidance, Deciding whether to hold a review"
+        level: warn
+        assumed: We could not find a source that confirms this.
+        tells: home-office
+        set by case: We found no deadline in the guidance.
       best-value:
         duty: Quotes considered for best value
         task: Consider the candidates and their quotes
@@ -2456,6 +2474,11 @@ reviews:
             rule: MK-M-06
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
             comments from: [review-group, dhr-panel, each involved agency]
+          review-summary:
+            name: Summary report
+            takes: document
+            template: [Why the review was held, What was found, What will change]
+            comments from: [review-group, dhr-panel]
         set by case: The date is agreed with the author.
         day set by: mk-together-team
       final-report:
@@ -2479,6 +2502,7 @@ reviews:
         if they disagree: not set
         asks:
           review-report: { name: Review report, takes: document, rule: MK-I-10, signs off: draft-report }
+          review-summary: { name: Summary report, takes: document, signs off: draft-report }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-I-10 }
       action-plan:
         decision: Action plan
@@ -2577,11 +2601,13 @@ reviews:
         if they disagree: not set
         asks:
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-17 }
-      quality-assured:
-        duty: Quality assured by the Home Office
-        task: Obtain Home Office quality assurance
-        done: Report quality assured by the Home Office
+      sent-to-home-office:
+        duty: Report sent to the Home Office
+        task: Send the report to the Home Office
+        done: Report sent to the Home Office
+        event: the report was sent to the Home Office
         who: mk-together-team
+        guidance: ["Send the signed-off report securely, then record it here. Candour does not send it for you. It cannot be published until the Home Office has replied."]
         stage: Publication
         after: [final-report]
         rule: NA-D-10
@@ -2590,7 +2616,38 @@ reviews:
         level: refuse
         assumed: The partnership's documents defer to the Home Office guidance but do not mention this step.
         tells: home-office
-        set by case: The guidance does not set a deadline.
+        set by case: We found no deadline in the guidance.
+      home-office-reply:
+        endorsement: Home Office's reply
+        task: Record the Home Office's reply
+        done: Home Office's reply recorded
+        event: the Home Office replied
+        on: final-report
+        who: home-office
+        stage: Publication
+        after: [sent-to-home-office]
+        rule: NA-D-10
+        outcomes:
+          publish: { name: Publish, then: goes on }
+          amend: { name: "Amend, then publish", then: goes on, needs a new version: yes }
+          resubmit: { name: Resubmit, then: goes back, reopens: [draft-report], the rest stands: yes }
+        silence means: waits
+        asks:
+          home-office-letter: { name: Home Office's letter, takes: document }
+      commissioner-told:
+        duty: Report sent to the Domestic Abuse Commissioner
+        task: Send the report to the Domestic Abuse Commissioner
+        done: Report sent to the Domestic Abuse Commissioner
+        who: mk-together-team
+        guidance: ["If the report is changed after you have sent it, send the Commissioner the final version too."]
+        stage: Publication
+        after: [final-report]
+        rule: NA-D-11
+        says: The report must be sent to the Domestic Abuse Commissioner as soon as reasonably practicable.
+        cites: "Domestic Violence Act, section 9"
+        level: remind
+        tells: abuse-commissioner
+        set by case: As soon as reasonably practicable.
       publication:
         duty: Report published
         task: Publish the report
@@ -2598,7 +2655,7 @@ reviews:
         event: the report was published
         who: mk-together-team
         stage: Publication
-        after: [partnership-considers, quality-assured]
+        after: [final-report, partnership-considers, home-office-reply]
         publishes: { as: review, document: review-report }
         rule: MK-G-17
       home-area-told:
@@ -2698,7 +2755,7 @@ reviews:
       referral-to-members:
         duty: Referral sent to the members of the Review Group
         task: Send the referral to Review Group members
-        done: Referral sent to Review Group members
+        done: Review Group members notified of the referral
         event: the referral was sent to members
         who: mk-together-team
         stage: Agency returns
@@ -3328,7 +3385,7 @@ reviews:
       highlights:
         duty: Highlight report sent to the scrutineer
         task: Send a highlight report
-        done: Highlight report sent to the scrutineer
+        done: Scrutineer notified of a highlight report
         who: delivery
         any number of times: yes
         rule: MK-Q-07
@@ -3341,7 +3398,7 @@ reviews:
       end-report:
         duty: End of project report sent to the scrutineer
         task: Send the end of project report
-        done: End of project report sent to the scrutineer
+        done: Scrutineer notified of the end of project report
         who: delivery
         rule: MK-Q-07
         by: { answer: group-ends }

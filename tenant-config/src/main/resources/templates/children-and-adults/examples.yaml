@@ -198,8 +198,18 @@ examples:
       - { do: chair-appointed }
       - { at: 2027-03-09, reach: report }
       - { at: 2027-03-09, do: report }
+    then: { due: { NA-D-08: 2027-03-30 }, steps: { sent-to-home-office: open, home-office-reply: waits, commissioner-told: open, publication: waits } }
+
+  home-office-replies:
+    name: The Home Office's reply allows publication, or has the report written again
+    rules: [NA-D-10]
+    from: full-review
+    given: [{ at: 2027-03-10, do: sent-to-home-office }]
     rows:
-      - { then: { due: { NA-D-08: 2027-03-30 }, steps: { quality-assured: open, commissioner-told: open, publication: waits } } }
+      - { name: Sending it is not its approval, then: { steps: { home-office-reply: open, publication: waits } } }
+      - { when: { at: 2027-06-01, endorse: home-office-reply, outcome: publish }, then: { steps: { publication: open } } }
+      - { when: { at: 2027-06-01, endorse: home-office-reply, outcome: amend }, then: { steps: { publication: open } } }
+      - { when: { at: 2027-06-01, endorse: home-office-reply, outcome: resubmit }, then: { steps: { draft-report: open, report-sign-off: waits, sent-to-home-office: waits, publication: waits } } }
 
   decision-audit-is-answered:
     name: The report of an audit of decisions waits for an answer once it is submitted

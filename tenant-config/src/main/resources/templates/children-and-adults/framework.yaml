@@ -1143,6 +1143,11 @@ reviews:
             rule: NA-D-09
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
             comments from: [community-safety, each involved agency]
+          review-summary:
+            name: Summary report
+            takes: document
+            template: [Why the review was held, What was found, What will change]
+            comments from: [community-safety]
         set by case: The date is agreed with the author.
         day set by: business-manager
       report-sign-off:
@@ -1157,6 +1162,7 @@ reviews:
         if they disagree: not set
         asks:
           review-report: { name: Review report, takes: document, rule: NA-D-09, signs off: draft-report }
+          review-summary: { name: Summary report, takes: document, signs off: draft-report }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: NA-D-09 }
         set by case: The policy does not set a deadline.
       report:
@@ -1188,6 +1194,7 @@ reviews:
         task: Send the report to the Domestic Abuse Commissioner
         done: Report sent to the Domestic Abuse Commissioner
         who: business-manager
+        guidance: ["If the report is changed after you have sent it, send the Commissioner the final version too."]
         stage: Review
         after: [report]
         rule: NA-D-11
@@ -1197,18 +1204,18 @@ reviews:
         tells: abuse-commissioner
         set by case: As soon as reasonably practicable.
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [report], rule: NA-D-09, for each: family member }
-      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [quality-assured], rule: NA-D-09, for each: family member }
+      family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [home-office-reply], rule: NA-D-09, for each: family member }
       action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [report], rule: NA-D-09, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: NA-D-09, reports on actions: yes, tells: community-safety, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: NA-D-09, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
       recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: community-safety, rule: NA-D-09, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: NA-D-09 } } }
-      quality-assured:
-        duty: Quality assured by the Home Office
-        task: Obtain Home Office quality assurance
-        done: Report quality assured by the Home Office
-        event: the Home Office quality assured the report
+      sent-to-home-office:
+        duty: Report sent to the Home Office
+        task: Send the report to the Home Office
+        done: Report sent to the Home Office
+        event: the report was sent to the Home Office
         who: business-manager
-        guidance: ["Send the report to the Home Office, and record this when it confirms that the report can be published."]
+        guidance: ["Send the signed-off report securely, then record it here. Candour does not send it for you. It cannot be published until the Home Office has replied."]
         stage: Review
         after: [report]
         rule: NA-D-10
@@ -1218,6 +1225,23 @@ reviews:
         assumed: This is based on the guidance as quoted in councils' own policies.
         tells: home-office
         set by case: We found no deadline in the guidance.
+      home-office-reply:
+        endorsement: Home Office's reply
+        task: Record the Home Office's reply
+        done: Home Office's reply recorded
+        event: the Home Office replied
+        on: report-sign-off
+        who: home-office
+        stage: Review
+        after: [sent-to-home-office]
+        rule: NA-D-10
+        outcomes:
+          publish: { name: Publish, then: goes on }
+          amend: { name: "Amend, then publish", then: goes on, needs a new version: yes }
+          resubmit: { name: Resubmit, then: goes back, reopens: [draft-report], the rest stands: yes }
+        silence means: waits
+        asks:
+          home-office-letter: { name: Home Office's letter, takes: document }
       publication:
         duty: Report and summary published
         task: Publish the report and summary
@@ -1225,7 +1249,7 @@ reviews:
         event: the report was published
         who: business-manager
         stage: Publication
-        after: [quality-assured]
+        after: [report-sign-off, home-office-reply]
         publishes: { as: review, document: review-report }
         rule: NA-D-12
         says: The report and summary are anonymised before publication.

@@ -146,7 +146,7 @@ public final class DecisionFixtures {
 
   static EndorsementOutcome outcome(String id, String label, EndorsementOutcome.Effect effect) {
     return new EndorsementOutcome(
-        id, label, effect, OutcomeEffect.none(), Set.of(), Optional.empty(), false, false);
+        id, label, effect, OutcomeEffect.none(), Set.of(), Optional.empty(), false, false, false);
   }
 
   /** A decision that waits for nothing, has no deadline and is not escalated. */

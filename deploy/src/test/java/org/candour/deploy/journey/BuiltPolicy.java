@@ -46,6 +46,11 @@ public final class BuiltPolicy {
     add(StepType.TASK, reviewer, "name: Read the returns");
     String signOff = add(StepType.SIGN_OFF, add(StepType.ATTACH, reviewer));
     add(StepType.ACTION_PLAN, add(StepType.PUBLISH, signOff + "=signed-off"));
+    add(
+        StepType.OUTSIDE_APPROVAL,
+        signOff + "=signed-off",
+        "who: who-new",
+        "who-new: Inspectorate of Reviews");
     add(StepType.APPROVAL, decision, "who: independent-scrutineer");
     save(
         steps + "." + decision + ".options",

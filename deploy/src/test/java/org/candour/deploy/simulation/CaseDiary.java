@@ -30,6 +30,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
+import org.candour.engine.assessment.RequestedChanges;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -103,7 +104,10 @@ final class CaseDiary {
             .flatMap(ReviewEnding::by)
             .filter(CaseDiary::isOutsideEndorsement)
             .isPresent();
-    tallied.signedOff = signedOff(review);
+    // The changes that an outside body asks for leave the review concluded when it was.
+    if (RequestedChanges.in(review, state.file().journal().known()).findAny().isEmpty()) {
+      tallied.signedOff = signedOff(review);
+    }
     Optional<LocalDate> passedOn = state.assessment().closure().flatMap(CaseClosure::passedOn);
     tallied.passedOn = passedOn.orElse(TalliedReview.NEVER);
     tallied.closed =

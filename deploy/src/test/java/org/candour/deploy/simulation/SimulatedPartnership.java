@@ -23,7 +23,7 @@ import org.candour.application.people.auth.SessionService;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -32,6 +32,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.tasks.Task;
@@ -301,19 +302,14 @@ public final class SimulatedPartnership {
         .journal()
         .active()
         .map(KnownEntry::event)
-        .filter(DecisionEvent.DecisionMade.class::isInstance)
-        .map(DecisionEvent.DecisionMade.class::cast)
+        .filter(event -> ReviewJournalIndex.outcomeOf(event).isPresent())
         .map(
-            made ->
+            event ->
                 UnreachableSteps.label(
-                    state
-                        .assessment()
-                        .review(made.review())
-                        .orElseThrow()
-                        .type()
-                        .step(made.step())
+                    ReviewStepKey.from(event)
+                        .flatMap(key -> state.assessment().stepDefinition(key.review(), key.step()))
                         .orElseThrow(),
-                    made.option()))
+                    ReviewJournalIndex.outcomeOf(event).orElseThrow()))
         .toList();
   }
 

@@ -33,7 +33,7 @@ final class TaskPages {
       return perform(visit.reloaded());
     }
     return switch (visit.task().kind()) {
-      case DO, CHECK_DELIVERY, APPROVE -> new StepWork(visit).perform();
+      case DO, CHECK_DELIVERY, APPROVE, RECORD_REPLY -> new StepWork(visit).perform();
       case CONFIRM_DETAILS -> new StepWork(visit).confirmDetails();
       case RECHECK -> recheck(visit);
       case REQUEST_RETURNS -> new ReturnWork(visit).request();

@@ -20,6 +20,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.tasks.Chase;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
 import org.candour.web.work.waiting.WaitingRow;
 import org.junit.jupiter.api.DisplayName;
@@ -91,10 +92,11 @@ class WaitingInvariantTest {
     List<WaitingItem> rows = rows(world, reference);
     Stream<String> tasks =
         state.current().stream()
-            .filter(task -> !task.owner().isBusinessUnit())
+            .filter(task -> !task.owner().isBusinessUnit() || task.kind() == Task.Kind.RECORD_REPLY)
             .filter(
                 task ->
-                    task.owner().agency().isPresent()
+                    task.kind() == Task.Kind.RECORD_REPLY
+                        || task.owner().agency().isPresent()
                         || task.owner().code().startsWith("chair:")
                         || state.owners(task, people).noneMatch(authority::isBusinessUnit))
             .map(task -> task.step() + " " + task.owner().code());
@@ -135,7 +137,10 @@ class WaitingInvariantTest {
       }
       assertThat(WaitingRow.of(List.of(item), caller, state.now(), "").get(0).controls())
           .map(WaitingRow.Control::text)
-          .startsWith(item.contact().isPresent() ? "Send a reminder" : "Add a contact");
+          .startsWith(
+              item.contact().isPresent()
+                  ? "Send a reminder"
+                  : item.isOutsideReply() ? "Record the reply" : "Add a contact");
     }
   }
 
@@ -148,11 +153,14 @@ class WaitingInvariantTest {
     List<String> ids = rows.stream().map(WaitingItem::id).toList();
     LocalDate promised = world.clock().today().plusDays(30);
     List<Object> before = datesAndFigures(world, reference);
+    ChaseCommand call =
+        new ChaseCommand.RecordCall(
+            ids, "", Map.of(reference, Answers.TEXT), Optional.of(promised));
+    // An outside body cannot be emailed.
     for (ChaseCommand command :
-        List.of(
-            new ChaseCommand.RemindOfTasks(ids, false),
-            new ChaseCommand.RecordCall(
-                ids, "", Map.of(reference, Answers.TEXT), Optional.of(promised)))) {
+        rows.stream().anyMatch(WaitingItem::isOutsideReply)
+            ? List.of(call)
+            : List.of(new ChaseCommand.RemindOfTasks(ids, false), call)) {
       Attempts.submit(
           options -> world.casework().waiting().execute(world.manager(), command, options));
       assertThat(datesAndFigures(world, reference)).as("after %s", command).isEqualTo(before);

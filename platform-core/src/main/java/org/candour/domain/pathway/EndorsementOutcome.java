@@ -13,6 +13,8 @@ import java.util.Set;
  *     otherwise all endorsers are asked again and later steps are redone
  * @param invitesReconsideration whether the decision, which stands, may be made again until a later
  *     step is done
+ * @param needsNewVersion whether the document must be amended and signed off again before it is
+ *     published
  */
 public record EndorsementOutcome(
     String id,
@@ -22,9 +24,15 @@ public record EndorsementOutcome(
     Set<String> rulesOut,
     Optional<String> instead,
     boolean keepsOtherSteps,
-    boolean invitesReconsideration) {
+    boolean invitesReconsideration,
+    boolean needsNewVersion) {
   public EndorsementOutcome {
     rulesOut = Set.copyOf(rulesOut);
+  }
+
+  /** Whether it has earlier steps repeated, while the steps that merely follow them stand. */
+  public boolean resubmits() {
+    return keepsOtherSteps && !outcomeEffect.reopens().isEmpty();
   }
 
   /** The outcome's effect on the decision. */

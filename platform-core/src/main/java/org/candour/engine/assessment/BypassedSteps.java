@@ -65,7 +65,7 @@ record BypassedSteps(ReviewStatus before, List<StepStatus> steps) {
             .isPresent();
   }
 
-  private static Reason reason(Step step) {
+  static Reason reason(Step step) {
     return Reason.of(
         step.rule(),
         "step",

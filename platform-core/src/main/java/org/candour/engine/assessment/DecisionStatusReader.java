@@ -13,6 +13,7 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EscalationPath;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.StepStatus.State;
@@ -105,7 +106,18 @@ record DecisionStatusReader(
   private Optional<KnownEntry> answerAfter(Step.Endorsement endorsement, long decided) {
     return review
         .last(endorsement.id(), EndorsementGiven.class)
-        .filter(k -> k.sequence() > countsSince(endorsement, decided));
+        .filter(
+            k ->
+                k.sequence() > countsSince(endorsement, decided)
+                    || outlastsSignOff(endorsement, k));
+  }
+
+  /**
+   * An outside body is not sent each later version, so its approval stands until it is reopened.
+   */
+  private boolean outlastsSignOff(Step.Endorsement endorsement, KnownEntry answer) {
+    return OutsideApproval.repliedAt(type, endorsement.id()).isPresent()
+        && !sendsBack(endorsement, Optional.of(given(answer)));
   }
 
   /**
@@ -152,7 +164,10 @@ record DecisionStatusReader(
 
   /** Returns the status of an endorsement if the current decision has been answered. */
   Optional<StepStatus> recorded(Step.Endorsement step) {
-    return latestDecision(step.of()).flatMap(decided -> answered(step, decided.sequence()));
+    return latestDecision(step.of())
+        .map(KnownEntry::sequence)
+        .or(() -> OutsideApproval.repliedAt(type, step.id()).map(approval -> Long.MAX_VALUE))
+        .flatMap(decided -> answered(step, decided));
   }
 
   /** Uses the explicit answer, or else the deemed answer. */

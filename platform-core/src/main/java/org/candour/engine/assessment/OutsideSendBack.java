@@ -21,13 +21,17 @@ import org.candour.engine.validation.KnownEntry;
  * and doing it again is not bound by the deadlines that it had.
  *
  * @param before the review just before the decision was sent back, with later corrections
- * @param sequence the entry that sent it back
+ * @param entry the entry that sent it back
  */
-public record OutsideSendBack(ReviewStatus before, long sequence) {
+public record OutsideSendBack(ReviewStatus before, KnownEntry entry) {
+
+  public long sequence() {
+    return entry.sequence();
+  }
 
   /**
    * Returns the latest entry in which an outside body, or the answer to a challenge, sent a
-   * decision back.
+   * decision back, or asked for a document to be amended.
    */
   public static Optional<KnownEntry> latest(ReviewType type, ReviewJournalIndex review) {
     Stream<KnownEntry> endorsements =
@@ -43,7 +47,8 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
                                     .flatMap(((Step.Endorsement) step)::outcome)
                                     .filter(
                                         outcome ->
-                                            outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+                                            outcome.effect() == EndorsementOutcome.Effect.RETURNS
+                                                || outcome.needsNewVersion())
                                     .isPresent()));
     return Stream.concat(endorsements, review.decidedAgain().stream())
         .max(Comparator.comparing(KnownEntry::sequence));
@@ -65,6 +70,7 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
 
   public List<StepStatus> apply(List<StepStatus> steps) {
     return steps.stream()
+        .map(this::keepingClosed)
         .map(
             step ->
                 undone(step).isEmpty()
@@ -73,9 +79,32 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
                         step.due().stream()
                             .filter(
                                 due ->
-                                    due.calculation().isEmpty() || due.anchorSequence() >= sequence)
+                                    due.calculation().isEmpty()
+                                        || due.anchorSequence() >= sequence())
                             .toList()))
         .toList();
+  }
+
+  /** Work that the first sign-off closed is not asked for again when the document is changed. */
+  private StepStatus keepingClosed(StepStatus step) {
+    return before
+        .step(step.step().id())
+        .filter(was -> staysClosed(was) && step.state() != StepStatus.State.MET)
+        // An agency that was asked can still be given a new date.
+        .filter(
+            was ->
+                !(was.overtaken() && !was.agencies().isEmpty())
+                    || step.state() == StepStatus.State.WAITS)
+        .orElse(step);
+  }
+
+  private boolean staysClosed(StepStatus was) {
+    return was.state() == StepStatus.State.NOT_ASKED
+        && RequestedChanges.madeBy(entry, before.type())
+            .flatMap(changes -> was.step().guard().neededUntil().filter(changes::mayRepeat))
+            .flatMap(before::step)
+            .filter(decision -> decision.state() == StepStatus.State.MET)
+            .isPresent();
   }
 
   /** A return that was no longer needed stays so, unless its agency is given a new date. */
@@ -108,10 +137,25 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
   public FormerVersion former(List<StepStatus> steps) {
     return new FormerVersion(
         before,
-        Stream.concat(
-                before.retired().stream(), steps.stream().flatMap(step -> undone(step).stream()))
+        Stream.of(
+                before.retired().stream(),
+                steps.stream().flatMap(step -> undone(step).stream()),
+                resubmission().stream())
+            .flatMap(round -> round)
             .toList(),
         before.opened().day());
+  }
+
+  /** Returns the reply that ended a round, which its own step no longer shows. */
+  private Optional<StepStatus> resubmission() {
+    return RequestedChanges.madeBy(entry, before.type())
+        .filter(RequestedChanges::isResubmission)
+        .map(
+            changes -> {
+              Step.Endorsement reply = changes.approval().reply();
+              String label = reply.outcome(changes.outcome()).orElseThrow().label();
+              return StepStatus.met(reply, entry, changes.outcome(), label);
+            });
   }
 
   /** Returns the step as it was completed or overtaken, if it has had to be taken again. */
@@ -122,6 +166,7 @@ public record OutsideSendBack(ReviewStatus before, long sequence) {
             was ->
                 (was.state() == StepStatus.State.MET || was.overtaken())
                     && !(was.step().owner() instanceof Owner.ByAgency))
+        .filter(was -> !staysClosed(was))
         .filter(was -> step.earlier().size() <= was.earlier().size())
         .filter(
             was -> step.state() != StepStatus.State.MET || !step.sequence().equals(was.sequence()));

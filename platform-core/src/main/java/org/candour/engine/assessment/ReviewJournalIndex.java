@@ -37,6 +37,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
@@ -158,11 +159,12 @@ public final class ReviewJournalIndex {
   public ReviewJournalIndex reopened(ReviewType type) {
     List<KnownEntry> taken = all.stream().filter(k -> outcomeOf(k.event()).isPresent()).toList();
     Map<String, Long> since = new HashMap<>();
-    taken.forEach(
-        known ->
-            stepsReopenedBy(type, known)
-                .flatMap(step -> type.from(step).stream())
-                .forEach(step -> since.put(step, known.sequence())));
+    for (KnownEntry known : taken) {
+      stepsReopenedBy(type, known)
+          .flatMap(step -> type.from(step).stream())
+          .filter(step -> changesBehind(known, type).map(by -> by.mayRepeat(step)).orElse(true))
+          .forEach(step -> since.put(step, known.sequence()));
+    }
     taken.forEach(
         known ->
             afterSentBack(type, known).forEach(s -> since.merge(s, known.sequence(), Math::max)));
@@ -216,6 +218,21 @@ public final class ReviewJournalIndex {
     left.involved.addAll(involved);
     left.reopenings.putAll(since);
     return left;
+  }
+
+  /**
+   * Returns the changes that an outside body asked for, if the entry is that request or sends back
+   * a draft that was written to meet it.
+   */
+  private Optional<RequestedChanges> changesBehind(KnownEntry known, ReviewType type) {
+    String step = ReviewStepKey.from(known.event()).orElseThrow().step();
+    return OutsideApproval.in(type).stream()
+        .flatMap(approval -> of(approval.reply().id()).stream())
+        .filter(reply -> reply.event() instanceof EndorsementGiven)
+        .filter(reply -> reply.sequence() <= known.sequence())
+        .max(Comparator.comparing(KnownEntry::sequence))
+        .flatMap(reply -> RequestedChanges.madeBy(reply, type))
+        .filter(changes -> changes.mayRepeat(step));
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PathwayLayout;
 import org.candour.domain.pathway.PolicyGap;
@@ -366,7 +367,10 @@ public record ReviewStatus(
             .forEach(addDayMet);
       }
     }
-    former.flatMap(was -> was.dayAdded(step.id())).ifPresent(days::add);
+    if (OutsideApproval.repliedAt(type, step.id()).isEmpty()) {
+      // An outside body has had the document since it was sent, whatever the policy was then.
+      former.flatMap(was -> was.dayAdded(step.id())).ifPresent(days::add);
+    }
     if (step instanceof Step.Endorsement endorsement) {
       addDayMet.accept(endorsement.of());
     }

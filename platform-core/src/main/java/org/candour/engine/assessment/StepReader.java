@@ -14,8 +14,10 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PolicyGap;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
@@ -391,7 +393,7 @@ public final class StepReader {
 
   /** Steps still outstanding when the review ends are no longer required. */
   private StepStatus computeStatus(Step step) {
-    StepStatus status = unlessOvertaken(whileOpen(step));
+    StepStatus status = unlessPublishedEarlier(unlessOvertaken(whileOpen(step)));
     return status.isDone()
         ? status
         : closed()
@@ -401,6 +403,23 @@ public final class StepReader {
                     StepStatus.withoutDetails(
                         step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
             .orElse(status);
+  }
+
+  /** A report that was published under an earlier version of the policy awaits no approval. */
+  private StepStatus unlessPublishedEarlier(StepStatus status) {
+    Step step = status.step();
+    boolean published =
+        !status.isDone()
+            && OutsideApproval.in(type).stream()
+                .filter(approval -> approval.includes(step.id()))
+                .filter(approval -> review.firstRecord(approval.sending().id()).isEmpty())
+                .flatMap(approval -> type.from(approval.reply().id()).stream())
+                .filter(later -> type.step(later).flatMap(PublicationRules::of).isPresent())
+                .flatMap(later -> review.firstRecord(later).stream())
+                .anyMatch(entry -> entry.entry().metadata().framework() != review.version());
+    return published
+        ? StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(BypassedSteps.reason(step)))
+        : status;
   }
 
   /** Closes an outstanding step once the decision that it was needed for has been made. */

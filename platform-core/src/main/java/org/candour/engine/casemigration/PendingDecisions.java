@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
@@ -42,7 +43,9 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
     }
     if (step instanceof Step.Endorsement endorsement
         && status.state() == State.OPEN
-        && isBinding(step)) {
+        && isBinding(step)
+        // An outside body may keep a report for months, and follows no version of the policy.
+        && OutsideApproval.repliedAt(review.type(), step.id()).isEmpty()) {
       String decision = review.type().step(endorsement.of()).map(Step::name).orElse("The decision");
       return Optional.of(
           reason("“" + decision + "” is awaiting a response: “" + step.name() + "”.")

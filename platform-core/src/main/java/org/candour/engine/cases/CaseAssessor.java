@@ -239,9 +239,7 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             .flatMap(entry -> before.apply(entry).map(was -> new VersionMove(was, entry, about)));
     Optional<OutsideSendBack> sentBack =
         OutsideSendBack.latest(type, whole)
-            .flatMap(
-                entry ->
-                    before.apply(entry).map(was -> new OutsideSendBack(was, entry.sequence())));
+            .flatMap(entry -> before.apply(entry).map(was -> new OutsideSendBack(was, entry)));
     Optional<CarriedDecision> carried = carried(index, review, type);
     StepReader steps =
         new DeemedAnswerResolver(type, about, move.map(made -> made.deemed(type)).orElse(Map.of()))

@@ -10,6 +10,7 @@ import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FurtherReferralEvent.ReferralAdded;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -17,6 +18,7 @@ import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.RequestedChanges;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepPrerequisites;
@@ -115,13 +117,14 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     StepPrerequisites prerequisites = new StepPrerequisites(id -> review.step(id).orElseThrow());
     Optional<Framework> framework = caseFile.frameworkOf(review);
     for (StepStatus status : review.steps()) {
-      if (status.step() instanceof Step.Decision step
+      if (status.step() instanceof Step.Decision
           && status.state() == StepStatus.State.MET
           && !status.doneOutside()
           && framework.isPresent()
           && !isFromEarlierReview(review, status)) {
-        recheckDecision(framework.get(), step, status, prerequisites, found);
-      } else if (status.step() instanceof Step.Endorsement endorsement) {
+        recheckDecision(framework.get(), review, status, prerequisites, found);
+      } else if (status.step() instanceof Step.Endorsement endorsement
+          && OutsideApproval.repliedAt(review.type(), endorsement.id()).isEmpty()) {
         new StaleEndorsementCheck(caseFile, index, review)
             .check(endorsement, status)
             .ifPresent(found::add);
@@ -142,10 +145,11 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
 
   private void recheckDecision(
       Framework framework,
-      Step.Decision step,
+      ReviewStatus review,
       StepStatus status,
       StepPrerequisites prerequisites,
       List<Attention> found) {
+    Step.Decision step = (Step.Decision) status.step();
     long sequence = status.sequence().orElse(0L);
     status
         .outcome()
@@ -156,12 +160,21 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
         .ifPresent(r -> found.add(new Attention(sequence, notValidNow(r))));
     prerequisites.to(step).first().stream()
         .filter(first -> first.stream().noneMatch(earlier -> isGap(sequence, earlier.step())))
+        .filter(
+            first -> first.stream().noneMatch(earlier -> isBeingRepeated(earlier, step, review)))
         .forEach(
             first ->
                 found.add(
                     new Attention(
                         sequence, notValidNow(WaitingReasons.prerequisiteMissing(step, first)))));
     index.journal().find(sequence).ifPresent(k -> recheckMeeting(framework, status, k, found));
+  }
+
+  /** A decision that stands does not lose its ground while a document is changed. */
+  private boolean isBeingRepeated(StepStatus earlier, Step decision, ReviewStatus review) {
+    return RequestedChanges.in(review, index.all())
+        .anyMatch(
+            changes -> changes.mayRepeat(earlier.step().id()) && !changes.mayRepeat(decision.id()));
   }
 
   /** Whether an entry is flagged as having skipped a step, under whichever version it was made. */

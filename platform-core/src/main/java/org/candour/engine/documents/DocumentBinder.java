@@ -53,6 +53,7 @@ public record DocumentBinder(Assessment assessment, Journal journal) {
         answers.remove(id);
         documents
             .latest(id, agencyOf(event))
+            .filter(latest -> !documents.cameWithEarlierReply(latest))
             .ifPresent(latest -> answers.put(id, latest.asAnswer()));
       }
     }

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.RequestedChanges;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -220,6 +221,14 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .filter(version -> !version.isErased());
   }
 
+  /** Whether a version came with an outside body's reply, and so is not the letter of the next. */
+  public boolean cameWithEarlierReply(DocumentVersion version) {
+    return RequestedChanges.in(review, entries)
+        .filter(RequestedChanges::isResubmission)
+        .anyMatch(
+            changes -> named(changes.entry(), version.document()).equals(Optional.of(version)));
+  }
+
   /** Returns the version of a document that an entry names. */
   public Optional<DocumentVersion> named(KnownEntry known, String document) {
     Value value = known.event().answers().get(document);
@@ -231,7 +240,32 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   /** Returns the version that was sent back, until the document is submitted or decided again. */
   public Optional<DocumentVersion> sentBack(ReviewDocument document) {
-    return sentBackBy(document).flatMap(known -> named(known, document.id()));
+    return sentBackBy(document)
+        .flatMap(
+            known ->
+                isResubmission(known, document)
+                    ? signedOffBefore(known, document)
+                    : named(known, document.id()));
+  }
+
+  /** Whether an entry is an outside body's request to write the document again. */
+  private boolean isResubmission(KnownEntry known, ReviewDocument document) {
+    return RequestedChanges.madeBy(known, review.type())
+        .filter(changes -> changes.isResubmission() && changes.mayRepeat(document.step().id()))
+        .filter(
+            changes ->
+                document.signOffs().stream()
+                    .anyMatch(signOff -> signOff.id().equals(changes.approval().reply().of())))
+        .isPresent();
+  }
+
+  private Optional<DocumentVersion> signedOffBefore(KnownEntry entry, ReviewDocument document) {
+    ReviewDocuments then =
+        new ReviewDocuments(
+            review, entries.stream().filter(known -> known.sequence() < entry.sequence()).toList());
+    return signOffs(document.id()).stream()
+        .flatMap(step -> then.approvedAt(step, document.id()).stream())
+        .reduce((earlier, later) -> later);
   }
 
   /** Returns the entry that sent a document back, until it is submitted or decided again. */
@@ -254,6 +288,8 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
             approves(signOff.get(), outcome.orElse("")) ? Optional.empty() : Optional.of(known);
       } else if (event.step().equals(document.step().id())) {
         returned = Optional.empty();
+      } else if (isResubmission(known, document)) {
+        returned = Optional.of(known);
       }
     }
     return returned;

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
@@ -95,13 +96,52 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     }
     ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
     Optional<DocumentVersion> issued = report().flatMap(documents::issued);
+    List<OutsideApproval> toAmend = approvalsOnceAmended();
+    for (OutsideApproval approval : toAmend) {
+      if (issued.filter(version -> isAmended(version, approval, documents)).isEmpty()) {
+        holds.add(
+            hold(
+                "Attach the amended report and have it signed off, or say why there is no need",
+                "“"
+                    + approval.reply().name()
+                    + "” asks for changes, and no newer version has been signed off."));
+      }
+    }
     for (StepStatus other : review.steps()) {
-      if (issued.isPresent() && gaveNotice(other) && documents.cameAfter(issued.get(), other)) {
+      if (issued.isPresent()
+          && gaveNotice(other)
+          && toAmend.stream().noneMatch(approval -> approval.includes(other.step().id()))
+          && documents.cameAfter(issued.get(), other)) {
         String name = "Share version " + issued.get().number() + ", and say so when you publish";
         holds.add(hold(name, "The report has changed since “" + other.step().doneName() + "”."));
       }
     }
     return holds;
+  }
+
+  /** Returns the approvals that let the report be published only once it has been amended. */
+  private List<OutsideApproval> approvalsOnceAmended() {
+    return OutsideApproval.in(review.type()).stream()
+        .filter(
+            approval ->
+                !step.isDone()
+                    && review
+                        .step(approval.reply().id())
+                        .filter(reply -> followsReport(reply) && comesFirst(reply))
+                        .flatMap(StepStatus::outcome)
+                        .filter(approval::asksForAmendment)
+                        .isPresent())
+        .toList();
+  }
+
+  /** Whether a version is later than the one that the outside body was sent. */
+  private boolean isAmended(
+      DocumentVersion version, OutsideApproval approval, ReviewDocuments documents) {
+    StepStatus sending = review.step(approval.sending().id()).orElseThrow();
+    long replied = review.step(approval.reply().id()).flatMap(StepStatus::sequence).orElse(0L);
+    // A review that was added under way had no version when it was sent.
+    return (version.number() > 1 && version.sequence() > replied)
+        || (sending.met().isPresent() && documents.cameAfter(version, sending));
   }
 
   /** Whether a step told an outside party of the report, ahead of a publication still to come. */

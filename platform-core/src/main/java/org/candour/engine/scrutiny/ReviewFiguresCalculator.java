@@ -25,6 +25,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.rule.Rule;
@@ -208,6 +209,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     Map<Stage, Long> days = new EnumMap<>(Stage.class);
     Stream.concat(review.steps().stream(), review.retired().stream())
         .filter(s -> s.state() == StepStatus.State.MET)
+        .filter(s -> OutsideApproval.repliedAt(review.type(), s.step().id()).isEmpty())
         .forEach(
             s -> stage(s.step()).ifPresent(stage -> recordStage(days, stage, s.met(), review)));
     recordStage(days, Stage.ENDED, review.ended().map(ReviewEnding::when), review);

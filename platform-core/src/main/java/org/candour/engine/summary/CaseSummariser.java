@@ -22,6 +22,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.RequestedChanges;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -134,9 +135,14 @@ public final class CaseSummariser {
             asDecided(review),
             FirstLimit.of(review, assessment, caseFile.journal())
                 .map(limit -> passedOn.map(limit::asAt).orElse(limit)),
-            review
-                .settledEarlier(CaseSummariser::signedOff)
-                .filter(day -> signedOff(review).isEmpty() && !review.retired().isEmpty())
+            asFirstSent(review)
+                .flatMap(CaseSummariser::signedOff)
+                .or(
+                    () ->
+                        review
+                            .settledEarlier(CaseSummariser::signedOff)
+                            .filter(
+                                day -> signedOff(review).isEmpty() && !review.retired().isEmpty()))
                 .or(() -> signedOff(review))
                 .filter(day -> hasReport),
             published(review),
@@ -169,8 +175,35 @@ public final class CaseSummariser {
             .max(Comparator.naturalOrder())
             .filter(day -> published(review).isPresent()),
         passedOn,
-        ClockSpan.of(review),
+        clocks(review),
         Optional.of(review.opened().day()).filter(handovers.began(review)::isAfter));
+  }
+
+  /**
+   * Returns the review as it was when an outside body first asked for changes to its report. That
+   * request moves no figure, so the review stays concluded when it was.
+   */
+  private Optional<ReviewStatus> asFirstSent(ReviewStatus review) {
+    return RequestedChanges.in(review, entries)
+        .findFirst()
+        .flatMap(
+            changes ->
+                new CaseAssessor(caseFile, assessment.knownAt(), assessment.about())
+                    .before(review.review(), changes.entry()));
+  }
+
+  /** A clock that had stopped is not started again by a request for changes. */
+  private List<ClockSpan> clocks(ReviewStatus review) {
+    List<ClockSpan> stopped =
+        asFirstSent(review).stream()
+            .flatMap(sent -> ClockSpan.of(sent).stream())
+            .filter(clock -> clock.stopped().isPresent())
+            .toList();
+    return Stream.concat(
+            stopped.stream(),
+            ClockSpan.of(review).stream()
+                .filter(clock -> stopped.stream().noneMatch(was -> was.due().equals(clock.due()))))
+        .toList();
   }
 
   /** An outside body that upholds the decision and ends the review has accepted it as complete. */

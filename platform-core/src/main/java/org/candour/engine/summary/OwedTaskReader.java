@@ -168,7 +168,7 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
             .filter(
                 each ->
                     switch (task.kind()) {
-                      case BOOK, DECIDE_AT_MEETING, APPROVE -> true;
+                      case BOOK, DECIDE_AT_MEETING, APPROVE, RECORD_REPLY -> true;
                       case DO -> task.owner().isBusinessUnit() && task.name().equals(each.name());
                       default -> false;
                     })

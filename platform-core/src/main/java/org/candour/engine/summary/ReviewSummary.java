@@ -23,7 +23,8 @@ import org.candour.engine.scrutiny.ReviewFigures;
  * @param concept its type in the vocabulary that all partnerships share
  * @param received when the figures begin to count it; lists show {@link #referred}
  * @param limit its first time limit; empty if the policy sets none
- * @param signedOff when its report was last signed off, once every sign-off has been given
+ * @param signedOff when its report was last signed off, once every sign-off has been given. Changes
+ *     that an outside body asks for do not move it
  * @param ended empty while it is under way
  * @param position where it has reached; empty once it has ended, and as at a day before its case
  *     last changed

@@ -4,9 +4,11 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -47,7 +49,16 @@ record ReopenedWork(Journal journal, ReviewStatus review) {
   }
 
   private boolean reopens(JournalEvent event, Step step) {
-    return sentBackBy(event).anyMatch(first -> review.type().from(first).contains(step.id()));
+    return sentBackBy(event).anyMatch(first -> review.type().from(first).contains(step.id()))
+        && !standsThrough(event, step);
+  }
+
+  private boolean standsThrough(JournalEvent event, Step step) {
+    return event instanceof DecisionEvent.EndorsementGiven given
+        && OutsideApproval.repliedAt(review.type(), given.step())
+            .filter(approval -> approval.asksForResubmission(given.outcome()))
+            .filter(approval -> !approval.mayRepeat(step.id(), given.outcome()))
+            .isPresent();
   }
 
   private Stream<String> sentBackBy(JournalEvent event) {

@@ -226,6 +226,12 @@ record StepTasks(
       return new AgencyTasks(caseFile, assessment, review, status).all(owed);
     }
     TaskFactory factory = new TaskFactory(review, status);
+    if (status.step() instanceof Step.Endorsement reply && reply.owner() instanceof Owner.Outside) {
+      return List.of(
+          factory
+              .task(Task.Kind.RECORD_REPLY, TaskOwner.awaiting(reply.owner()), name(status))
+              .notBefore(from(status)));
+    }
     Optional<ReportTemplate> report =
         review.type().report().filter(template -> template.sentAt().contains(status.step().id()));
     Optional<String> unsigned =

@@ -56,6 +56,8 @@ public record Task(
     DECIDE_AT_MEETING,
     /** An endorsement, a decision by one person, or a member's response for a group. */
     APPROVE,
+    /** Recording an outside body's response, which the business unit can only wait for. */
+    RECORD_REPLY,
     PREPARE_REPORT,
     /** Supplying the case details that say whether a step applies. */
     CONFIRM_DETAILS,

@@ -48,6 +48,11 @@ public record TaskOwner(String code, String name) {
     return shared ? BUSINESS_UNIT.code() : partyCode;
   }
 
+  /** Returns the business unit, under the name of the outside body whose reply it will record. */
+  static TaskOwner awaiting(Owner outside) {
+    return new TaskOwner(BUSINESS_UNIT.code(), outside.displayText());
+  }
+
   static TaskOwner of(PersonId person, String part) {
     return new TaskOwner(codeOf(person), part);
   }

@@ -37,6 +37,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
           .map(Sql::code)
           .collect(Collectors.joining("', '", "r.kind <> 'return' and r.purpose not in ('", "')"));
 
+  private static final String IS_REPLY = "r.purpose = '" + Sql.code(Task.Kind.RECORD_REPLY) + "'";
+
   private static final String OF_OWNER =
       " from open_task r force index (open_task_current) where r.partnership = ? and r.owes";
 
@@ -82,6 +84,12 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     Condition and(String more, Object... parameters) {
       return new Condition(
           text + " and " + more, Stream.concat(values.stream(), Stream.of(parameters)).toList());
+    }
+
+    Condition or(Condition other) {
+      return new Condition(
+          "((" + text + ") or (" + other.text + "))",
+          Stream.concat(values.stream(), other.values.stream()).toList());
     }
 
     Condition among(List<Task.Kind> kinds) {
@@ -397,13 +405,20 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       Instant now,
       long maximum) {
     List<Object> values = new ArrayList<>();
-    Condition due = dates.equals(DueFilter.all()) ? Condition.current(now) : due(dates, now);
+    Condition due =
+        dates.equals(DueFilter.all())
+            ? Condition.current(now)
+            : datedThenUndated(dates, now).stream().reduce(Condition::or).orElseThrow();
     return sql.countUpTo(ofOthers(partnership, scope, except, due, values), values, maximum);
   }
 
   private static List<Condition> datedThenUndated(DueFilter dates, Instant now) {
-    return dates.equals(DueFilter.all())
-        ? List.of(due(dates, now), Condition.current(now).and("r.due_at is null"))
+    Condition undated = Condition.current(now).and("r.due_at is null");
+    if (dates.equals(DueFilter.all())) {
+      return List.of(due(dates, now), undated);
+    }
+    return dates.orReplies()
+        ? List.of(due(dates, now), undated.and(IS_REPLY))
         : List.of(due(dates, now));
   }
 
@@ -417,7 +432,8 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
     return " from open_task r force index (open_task_ready) where r.partnership = ? and r.queued = false"
         + condition
             .and(
-                "r.owes not in (" + Sql.placeholders(except) + ")", new TreeSet<>(except).toArray())
+                "(r.owes not in (" + Sql.placeholders(except) + ") or " + IS_REPLY + ")",
+                new TreeSet<>(except).toArray())
             .in(partnership, scope, values);
   }
 

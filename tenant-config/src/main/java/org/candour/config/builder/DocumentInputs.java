@@ -13,6 +13,7 @@ import org.candour.config.form.PolicyFormOption;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
@@ -163,6 +164,11 @@ final class DocumentInputs extends TypeInputs {
       document.open(path).open("publishes").set(DOCUMENT, chosen.get().id());
       for (Step signOff : chosen.get().signOffs()) {
         document.order(path.parent()).require(path.key(), signOff.id());
+        for (OutsideApproval approval : OutsideApproval.in(chosen.get().type())) {
+          if (approval.reply().of().equals(signOff.id())) {
+            document.order(path.parent()).require(path.key(), approval.reply().id());
+          }
+        }
       }
     }
   }

@@ -95,6 +95,10 @@ public final class PathwayStepForm extends BuilderForm {
   }
 
   private List<PolicyFormOption> owners() {
+    if (type == StepType.OUTSIDE_APPROVAL) {
+      return PolicyFormOption.withFirst(
+          NEW_WHO, "An outside body that is not listed", options(place.stepsPath, "outside"));
+    }
     if (type != StepType.ASK_AGENCIES) {
       return PolicyFormOption.withFirst(
           NEW_WHO,
@@ -171,11 +175,14 @@ public final class PathwayStepForm extends BuilderForm {
           case ASK_AGENCIES -> "Which agencies are asked?";
           case DECISION -> "Who decides?";
           case APPROVAL -> "Who approves it?";
+          case OUTSIDE_APPROVAL -> "Which outside body approves it?";
           case SIGN_OFF -> "Who signs it off?";
           default -> "Who does it?";
         };
     inputs.add(FormField.select(WHO, question, owners()));
-    if (type != StepType.ASK_AGENCIES) {
+    if (type == StepType.OUTSIDE_APPROVAL) {
+      inputs.add(FormField.text(NEW_WHO, "Name of the outside body"));
+    } else if (type != StepType.ASK_AGENCIES) {
       inputs.add(FormField.text(NEW_WHO, "Name of the role, panel or organisation"));
       inputs.add(FormField.select("who-type", "What is it?", PartyChoices.TYPES));
     }
@@ -224,7 +231,7 @@ public final class PathwayStepForm extends BuilderForm {
               "Where does a disagreement go?",
               options(place.stepsPath, "not set", "ladders")));
     }
-    if (!isDuty()) {
+    if (!isDuty() && type != StepType.OUTSIDE_APPROVAL) {
       inputs.add(
           FormField.check(
               NO_MEETING,
@@ -347,7 +354,13 @@ public final class PathwayStepForm extends BuilderForm {
   private String owner(Entries entries, PolicyDocument document) {
     return entries.is(WHO, NEW_WHO)
         ? PartyChoices.add(
-            entries, document, source, NEW_WHO, entries.required("who-type", "Select what it is"))
+            entries,
+            document,
+            source,
+            NEW_WHO,
+            type == StepType.OUTSIDE_APPROVAL
+                ? "outside"
+                : entries.required("who-type", "Select what it is"))
         : entries.required(WHO, "Select who is responsible");
   }
 

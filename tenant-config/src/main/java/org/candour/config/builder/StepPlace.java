@@ -198,6 +198,25 @@ public final class StepPlace {
         .toList();
   }
 
+  /** A document, and the last decision that signs it off. */
+  record SignedOff(ReviewDocument document, Step signOff) {}
+
+  /** Returns the nearest sign-off above, on which an outside body could be asked for its view. */
+  Optional<SignedOff> toSendOutside() {
+    List<ReviewDocument> documents = signedOff();
+    return earlier().stream()
+        .flatMap(
+            id ->
+                documents.stream()
+                    .flatMap(
+                        document ->
+                            document.signOffs().stream()
+                                .filter(
+                                    step -> step instanceof Step.Decision && step.id().equals(id))
+                                .map(step -> new SignedOff(document, step))))
+        .findFirst();
+  }
+
   List<String> publishers(ReviewDocument document) {
     return order.steps().keys().stream()
         .filter(id -> order.steps().get(id).get("publishes").text("document").equals(document.id()))
@@ -224,6 +243,7 @@ public final class StepPlace {
                       unless(!followsSignOff(), "Add it below the decision, before any sign-off."));
       case APPOINT -> unless(reviewer().isEmpty(), "This review already appoints one.");
       case SIGN_OFF -> unless(!attached().isEmpty(), "Add a step that attaches a document first.");
+      case OUTSIDE_APPROVAL -> unless(toSendOutside().isPresent(), "Add a sign-off first.");
       case PUBLISH ->
           unless(!signedOff().isEmpty(), "Add a sign-off first.")
               .or(
@@ -293,9 +313,11 @@ public final class StepPlace {
   /**
    * Returns the steps below that wait for a new one unless its author says otherwise. A statutory
    * step is held up only by a sign-off, or because it is one. A decision runs beside its returns.
+   * Only publication waits for an outside body, which may take months.
    */
   List<String> waitingFor(StepType type) {
     return before.stream()
+        .filter(id -> type != StepType.OUTSIDE_APPROVAL || typeOf(id) == StepType.PUBLISH)
         .filter(
             id -> type == StepType.SIGN_OFF || typeOf(id) == StepType.SIGN_OFF || !isStatutory(id))
         .filter(id -> type != StepType.ASK_AGENCIES || typeOf(id) != StepType.DECISION)

@@ -23,6 +23,7 @@ abstract class TypeInputs {
   static TypeInputs of(StepPlace place, StepType type, PolicyNode step) {
     return switch (type) {
       case DECISION, APPROVAL -> new DecisionInputs(place, type, step);
+      case OUTSIDE_APPROVAL -> new OutsideApprovalInputs(place, type, step);
       case ATTACH, SIGN_OFF, PUBLISH -> new DocumentInputs(place, type, step);
       default -> new DutyInputs(place, type, step);
     };

@@ -6,6 +6,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EndorsementOutcome.Effect;
 import org.candour.domain.pathway.NoResponseRule;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
@@ -21,6 +22,22 @@ final class EndorsementCheck implements SemanticChecks.StepCheck {
       checkTarget(review, endorsement, found);
       checkRulesOut(review, endorsement, found);
       checkSilence(endorsement, found);
+      checkAmendment(review, endorsement, found);
+    }
+  }
+
+  /** Reports a request for a new version where no document is sent to an outside body. */
+  private static void checkAmendment(
+      ReviewType review, Step.Endorsement endorsement, Violations found) {
+    for (EndorsementOutcome outcome : endorsement.outcomes()) {
+      if (outcome.needsNewVersion()
+          && OutsideApproval.repliedAt(review, endorsement.id()).isEmpty()) {
+        found.at(
+            "outcomes." + outcome.id() + ".needs a new version",
+            Kind.NOT_TOGETHER,
+            "needs a new version",
+            "no notice that sends a signed-off document to the outside body that replies");
+      }
     }
   }
 

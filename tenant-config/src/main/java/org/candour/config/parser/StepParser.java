@@ -436,6 +436,12 @@ final class StepParser {
         && then.text().equals("goes back")) {
       section.reportError(Kind.NOT_TOGETHER, "may be reconsidered", "then: goes back");
     }
+    boolean amended = section.flag("needs a new version", false);
+    if (amended
+        && section.node("then").orElse(null) instanceof YamlNode.Text then
+        && then.text().equals("goes back")) {
+      section.reportError(Kind.NOT_TOGETHER, "needs a new version", "then: goes back");
+    }
     return new EndorsementOutcome(
         section.id(),
         section.text("name"),
@@ -444,7 +450,8 @@ final class StepParser {
         section.texts("rules out").stream().map(YamlNode.Text::text).collect(Collectors.toSet()),
         instead,
         restStands,
-        reconsidered);
+        reconsidered,
+        amended);
   }
 
   private void checkIdentity(YamlSection section) {

@@ -3,6 +3,7 @@ package org.candour.config.pathway;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -18,6 +19,10 @@ public enum StepType {
   ATTACH("Report and actions", "Attach a document", "A report, a summary or terms of reference."),
   SIGN_OFF(
       "Report and actions", "Sign off a document", "Someone agrees one version or sends it back."),
+  OUTSIDE_APPROVAL(
+      "Report and actions",
+      "Approval by an outside body",
+      "Send them the signed-off document, then record their reply."),
   PUBLISH("Report and actions", "Publish", "Release the version that was signed off."),
   ACTION_PLAN(
       "Report and actions",
@@ -42,8 +47,10 @@ public enum StepType {
   public static StepType of(Step step) {
     if (step instanceof Step.Obligation duty) {
       return ofDuty(duty);
-    } else if (step instanceof Step.Endorsement) {
-      return APPROVAL;
+    } else if (step instanceof Step.Endorsement reply) {
+      return reply.outcomes().stream().anyMatch(EndorsementOutcome::needsNewVersion)
+          ? OUTSIDE_APPROVAL
+          : APPROVAL;
     }
     return step.signsOffDocument() ? SIGN_OFF : DECISION;
   }
@@ -70,7 +77,7 @@ public enum StepType {
   public String key() {
     return switch (this) {
       case DECISION, SIGN_OFF -> "decision";
-      case APPROVAL -> "endorsement";
+      case APPROVAL, OUTSIDE_APPROVAL -> "endorsement";
       default -> "duty";
     };
   }

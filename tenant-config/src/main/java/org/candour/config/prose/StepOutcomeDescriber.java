@@ -3,11 +3,13 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.OutcomeEffect;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
@@ -94,6 +96,25 @@ record StepOutcomeDescriber(
   }
 
   private RuleDescription outcome(Step.Endorsement endorsement, EndorsementOutcome outcome) {
+    Optional<OutsideApproval> resubmitted =
+        OutsideApproval.repliedAt(type, endorsement.id()).filter(any -> outcome.resubmits());
+    if (resubmitted.isPresent()) {
+      return RuleDescription.of(
+          FrameworkDisplayNames.quoted(outcome.label())
+              + ": "
+              + Sentence.and(
+                  type.steps().stream()
+                      .filter(other -> resubmitted.get().mayRepeat(other.id(), outcome.id()))
+                      .filter(
+                          other ->
+                              outcome.outcomeEffect().reopens().stream()
+                                  .anyMatch(first -> type.from(first).contains(other.id())))
+                      .map(other -> FrameworkDisplayNames.quoted(other.name()))
+                      .toList())
+              + " are repeated, and other work carries on"
+              + ruledOut(endorsement, outcome)
+              + sequel(new OutcomeEffect(Set.of(), outcome.outcomeEffect().closes())));
+    }
     return RuleDescription.of(
         FrameworkDisplayNames.quoted(outcome.label())
             + switch (outcome.effect()) {
@@ -107,6 +128,9 @@ record StepOutcomeDescriber(
                 : "")
             + (outcome.invitesReconsideration()
                 ? "; the decision can be made again until a later step is completed"
+                : "")
+            + (outcome.needsNewVersion()
+                ? "; publishing needs a newer signed-off version, or a reason"
                 : "")
             + sequel(outcome.outcomeEffect()));
   }

@@ -100,7 +100,10 @@ final class RandomEditor {
     if (fields(steps).containsKey("on")) {
       type("on", opened.text("on"));
     }
-    if (opened.text("who").isEmpty()) {
+    if (typed.text(StepPlace.TYPE).equals(StepType.OUTSIDE_APPROVAL.name())) {
+      type("who", "who-new");
+      type("who-new", "Reader of " + name);
+    } else if (opened.text("who").isEmpty()) {
       type("who", businessUnit());
     }
   }

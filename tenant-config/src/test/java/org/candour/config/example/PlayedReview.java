@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.config.error.SourceLocation;
+import org.candour.domain.body.Actor;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.MeetingProgramme;
 import org.candour.domain.body.appointment.Appointment;
@@ -24,7 +25,9 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.DelayKind;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.Owner;
@@ -35,11 +38,14 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.Proposal;
 
 /** Test fixture: one review in the pure engine, whose steps are taken as an example takes them. */
 public final class PlayedReview {
@@ -164,6 +170,35 @@ public final class PlayedReview {
         && reply.marks().stream()
             .noneMatch(
                 flag -> flag.kind() == EntryFlag.Kind.BREACH || flag.kind() == EntryFlag.Kind.GAP);
+  }
+
+  /** Completes all that a step waits for. Returns why that was refused, if it was. */
+  public List<String> reach(String step) {
+    return perform(action(new ExampleCommand.Reach(step, Map.of()), Optional.empty(), REASON))
+        .refused()
+        .stream()
+        .map(Reason::message)
+        .toList();
+  }
+
+  /** Returns an act of the business unit, for a test to put to the engine. */
+  public Proposal act(JournalEvent event) {
+    return proposal(event, new AtInstant(now()), EntryBasis.ACT);
+  }
+
+  /** Returns an entry that the business unit could make now, about what happened on a day. */
+  public Proposal report(JournalEvent event, LocalDate day) {
+    return proposal(event, new OnDate(day), EntryBasis.REPORT);
+  }
+
+  private Proposal proposal(JournalEvent event, EventTime happened, EntryBasis basis) {
+    return new Proposal(
+        List.of(event),
+        happened,
+        now(),
+        new Actor(ExamplePeople.person(run.businessUnitMember()), "somebody"),
+        basis,
+        Optional.empty());
   }
 
   public ReviewDocuments documents() {

@@ -41,7 +41,9 @@ class MiltonKeynesChildTest {
         .contains(
             "Prepare the rapid review report",
             "Send the outcome to the Review Group, and 3 other notices")
-        .doesNotContain("Send a copy of the rapid review log", "Announce the start of the review");
+        .doesNotContain(
+            "Tell the Review Group's chair that the log is ready",
+            "Announce the start of the review");
     path.by("mk-together-team").does(path.done("outcome-to-review-group"), path.done("log-copied"));
     assertThat(currentTasks())
         .contains("Notify the Communications and Legal teams, and 1 other notice");

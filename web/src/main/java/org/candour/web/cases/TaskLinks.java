@@ -82,7 +82,7 @@ public record TaskLinks(CaseView view) {
           meetingUrl(task.review(), status(task)).orElseGet(() -> form(task, "plan-meeting"));
       case REQUEST_RETURNS ->
           requestUrl(task.review(), status(task)).orElseGet(() -> form(task, "do"));
-      case DO, APPROVE -> stepUrl(base, task);
+      case DO, APPROVE, RECORD_REPLY -> stepUrl(base, task);
     };
   }
 

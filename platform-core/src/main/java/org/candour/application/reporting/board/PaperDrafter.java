@@ -236,6 +236,9 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
           new FirstPage(
                   listed, progress, (item, task) -> isAsked(decisions, item, task), this::sources)
               .lateWork());
+      if (group.isEmpty() && !blind) {
+        new ReportsAwaitingReply(request, summaries).block().ifPresent(blocks::add);
+      }
     }
     if (!requests.isEmpty()) {
       blocks.add(

@@ -17,6 +17,7 @@ import org.candour.application.reporting.figures.Total;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.document.write.xlsx.SpreadsheetColumn;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.DueDates;
@@ -204,7 +205,12 @@ public record ReviewLog(
       return "";
     }
     return request.load(review.subject()).assessment().review(review.review()).stream()
-        .flatMap(status -> status.steps().stream())
+        .flatMap(
+            status ->
+                status.steps().stream()
+                    .filter(
+                        step ->
+                            OutsideApproval.repliedAt(status.type(), step.step().id()).isEmpty()))
         .filter(
             step ->
                 step.step() instanceof Step.Endorsement

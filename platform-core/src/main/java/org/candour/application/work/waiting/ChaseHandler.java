@@ -144,6 +144,12 @@ final class ChaseHandler {
 
   /** A task whose owner cannot be emailed is not recorded as chased. */
   private ChaseReceipt remind(ChaseCommand.RemindOfTasks command, List<WaitingItem> items) {
+    if (items.stream().anyMatch(WaitingItem::isOutsideReply)) {
+      throw RollbackException.refused(
+          Reason.input(
+                  TASKS, "Candour does not email outside bodies, so no reminder has been sent.")
+              .withRemedy("Contact them yourself, and record a call."));
+    }
     boolean sends = command.mailServer() && !SandboxId.isSandbox(context.partnership());
     List<WaitingItem> chased = new ArrayList<>();
     for (WaitingItem item : items) {

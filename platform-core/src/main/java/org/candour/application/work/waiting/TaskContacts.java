@@ -40,6 +40,9 @@ final class TaskContacts {
   /** Prefers the contact who was named for the case, then someone who has a number. */
   Optional<TaskContact> of(OthersTasks.Found found, Optional<CaseListing> listing) {
     Task task = found.row().task().orElseThrow();
+    if (task.kind() == Task.Kind.RECORD_REPLY) {
+      return Optional.empty();
+    }
     Optional<String> agency = task.owner().agency();
     Stream<PersonId> people;
     if (agency.isEmpty()) {

@@ -80,6 +80,11 @@ public record WaitingItem(
     return contact.map(TaskContact::name).orElse(organisation);
   }
 
+  /** Whether it is the reply of an outside body, which has no contact and is never emailed. */
+  public boolean isOutsideReply() {
+    return task().kind() == Task.Kind.RECORD_REPLY;
+  }
+
   public boolean isAction() {
     return row.isFrom(ListedTask.Source.ACTION) || row.isFrom(ListedTask.Source.IMPORTED_ACTION);
   }

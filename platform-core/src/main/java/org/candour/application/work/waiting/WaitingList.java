@@ -10,7 +10,7 @@ import org.candour.application.common.request.Caller;
  *
  * @param all whether it includes later and undated tasks
  * @param until the last day that counts as soon
- * @param soon how many are overdue, or are due by that day
+ * @param soon how many are overdue, are due by that day, or are replies that have no date
  */
 public record WaitingList(
     Caller caller,

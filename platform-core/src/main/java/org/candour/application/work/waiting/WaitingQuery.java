@@ -36,12 +36,11 @@ public record WaitingQuery(RequestContext request) {
     long skip = (number - 1L) * WaitingList.PAGE_SIZE;
     long cap = Math.max(WaitingList.COUNT_CAP, skip + WaitingList.PAGE_SIZE);
     long total = others.count(DueFilter.all(), cap + 1);
-    long soon = others.count(OthersTasks.until(until), cap + 1);
+    DueFilter pressing = OthersTasks.until(until).withReplies();
+    long soon = others.count(pressing, cap + 1);
     long listed = all ? total : soon;
     List<WaitingItem> items =
-        items(
-            others.find(
-                all ? DueFilter.all() : OthersTasks.until(until), skip, WaitingList.PAGE_SIZE));
+        items(others.find(all ? DueFilter.all() : pressing, skip, WaitingList.PAGE_SIZE));
     return new WaitingList(
         request.caller(),
         request.now(),

@@ -31,6 +31,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 import org.candour.engine.validation.Authority;
 import org.jspecify.annotations.Nullable;
@@ -139,7 +140,10 @@ public final class OthersTasks {
     CaseRow row = opened.row();
     Stream<Found> tasks =
         request.load(row).derived().tasks().stream()
-            .filter(task -> task.isCurrent(request.now()) && !unit.contains(task.owner().code()))
+            .filter(task -> task.isCurrent(request.now()))
+            .filter(
+                task ->
+                    task.kind() == Task.Kind.RECORD_REPLY || !unit.contains(task.owner().code()))
             .map(task -> found(new OpenTaskItem(row.id(), row.reference(), row.about(), task)));
     Stream<Found> actions =
         new AssignedActionQuery(request)

@@ -45,7 +45,8 @@ record WaitingRows(CaseView view) {
   }
 
   private String what(Task task) {
-    return task.name() + SubjectView.about(task, view).map(". "::concat).orElse("");
+    String name = task.kind() == Task.Kind.RECORD_REPLY ? WaitingLine.OUTSIDE_REPLY : task.name();
+    return name + SubjectView.about(task, view).map(". "::concat).orElse("");
   }
 
   private WaitingRow row(Shared shared, List<Task> tasks) {

@@ -17,6 +17,7 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
@@ -183,7 +184,8 @@ final class StepForm {
             plan().map(StepPlanFields::unanswered).orElse(List.of()),
             following.stream().map(task -> task.toView(formData, errors)).toList(),
             departsFromProcedure(),
-            onlyBy());
+            onlyBy(),
+            dateQuestion());
     return new FormPage("cases/steps/step.vm", CaseHeader.subpage(view, offer.label()), page);
   }
 
@@ -307,6 +309,16 @@ final class StepForm {
         || (offer.act() == Act.DO
             && ReviewDocument.of(reviewStatus.type()).stream()
                 .anyMatch(document -> document.signOffs().contains(stepStatus.step())));
+  }
+
+  /** How long an outside body has had a document is worked out from these two dates. */
+  private String dateQuestion() {
+    return OutsideApproval.in(reviewStatus.type()).stream()
+        .filter(approval -> approval.includes(target.step()))
+        .filter(approval -> offer.act() == Act.DO || offer.act() == Act.ENDORSE)
+        .map(approval -> offer.act() == Act.DO ? "When was it sent?" : "When did they reply?")
+        .findFirst()
+        .orElse("");
   }
 
   private String onlyBy() {

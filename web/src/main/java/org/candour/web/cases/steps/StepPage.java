@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param departs whether the action or one of its options needs a reason for not following the
  *     procedure
  * @param onlyBy who must do it, if the user can only report it; otherwise empty
+ * @param dateQuestion asks when it happened, if that is one of the main questions; otherwise empty
  */
 public record StepPage(
     CaseIdentity identity,
@@ -43,7 +44,8 @@ public record StepPage(
     List<NoActionFields> unanswered,
     List<FollowingTask.View> following,
     boolean departs,
-    String onlyBy) {
+    String onlyBy,
+    String dateQuestion) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Whether the form has an input for a file. */

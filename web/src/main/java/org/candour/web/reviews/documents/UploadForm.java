@@ -7,6 +7,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.text.FrameworkNames;
@@ -67,6 +68,10 @@ public record UploadForm(
             || (document.step().doneWith().isPresent() && !document.signOffs().isEmpty()),
         owners.stream()
             .flatMap(agency -> documents.latest(document.id(), agency).stream())
+            .filter(
+                version ->
+                    review.step(document.step().id()).filter(StepStatus::isDone).isPresent()
+                        || !documents.cameWithEarlierReply(version))
             .map(version -> link(view, version, owners.size() > 1))
             .toList(),
         documents

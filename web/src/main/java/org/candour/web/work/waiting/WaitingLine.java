@@ -31,6 +31,9 @@ public record WaitingLine(
     String chased,
     String chasedBy,
     String promise) {
+  /** What an outside body owes. The task's own name is the business unit's, to record it. */
+  public static final String OUTSIDE_REPLY = "Reply to what was sent to them";
+
   /** Creates the line that a reader outside the business unit gets. */
   public WaitingLine(String name, DueLabel due) {
     this(name, "", List.of(), due, "", "", "", "");
@@ -42,7 +45,7 @@ public record WaitingLine(
     ListedTask row = item.row();
     String kind = item.isAction() ? "Action" : "";
     return new WaitingLine(
-        row.name(),
+        item.isOutsideReply() ? OUTSIDE_REPLY : row.name(),
         item.national() ? "National deadline" : kind,
         List.of(
             Link.to(
@@ -56,7 +59,7 @@ public record WaitingLine(
             .orElse(""),
         item.chase()
             .map(last -> ChaseText.last(last, today))
-            .orElse(item.contact().isPresent() ? "Not chased" : ""),
+            .orElse(item.contact().isPresent() || item.isOutsideReply() ? "Not chased" : ""),
         item.chase()
             .map(
                 last ->

@@ -31,7 +31,14 @@ public record WaitingPage(String headline, List<Link> views, List<Group> groups,
     return new WaitingPage(
         headline(list),
         List.of(
-            new Link("Overdue or due soon (" + count(list.soon()) + ")", base, !list.all()),
+            new Link(
+                (replies(list) == 0
+                        ? "Overdue or due soon ("
+                        : "Overdue, due soon or awaiting a reply (")
+                    + count(list.soon())
+                    + ")",
+                base,
+                !list.all()),
             new Link("All (" + count(list.total()) + ")", base + "?due=all", list.all())),
         byOrganisation.entrySet().stream()
             .map(group -> new Group(group.getKey(), group.getValue()))
@@ -43,6 +50,13 @@ public record WaitingPage(String headline, List<Link> views, List<Group> groups,
     return number > WaitingList.COUNT_CAP
         ? "more than " + WaitingList.COUNT_CAP
         : Long.toString(number);
+  }
+
+  /** Counts the replies on this page that have no date. */
+  private static long replies(WaitingList list) {
+    return list.page().rows().stream()
+        .filter(item -> item.isOutsideReply() && item.task().dueBefore().isEmpty())
+        .count();
   }
 
   private static String headline(WaitingList list) {
@@ -59,8 +73,26 @@ public record WaitingPage(String headline, List<Link> views, List<Group> groups,
     if (coming == 0 || list.soon() > WaitingList.COUNT_CAP) {
       return overdue;
     }
-    return overdue
-        + ", and "
+    boolean onePage = (list.all() ? list.total() : list.soon()) <= WaitingList.PAGE_SIZE;
+    if (!onePage) {
+      return overdue
+          + ", and "
+          + coming
+          + Plural.choose(coming, " is", " are")
+          + " due soon or awaiting a reply";
+    }
+    long replies = replies(list);
+    String awaited =
+        replies == 0
+            ? ""
+            : ". "
+                + Plural.count(replies, "reply is", "replies are")
+                + " awaited from outside the partnership";
+    return overdue + (coming == replies ? "" : dueSoon(list, coming - replies)) + awaited;
+  }
+
+  private static String dueSoon(WaitingList list, long coming) {
+    return ", and "
         + (list.overdue() == 0 ? Plural.count(coming, "task") : Long.toString(coming))
         + Plural.choose(coming, " is", " are")
         + " due by "

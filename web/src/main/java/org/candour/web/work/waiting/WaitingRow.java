@@ -50,10 +50,16 @@ public record WaitingRow(
           new Key(
               item.organisation(),
               item.contact().map(TaskContact::person),
-              item.contact().isPresent() ? "" : WaitingUrls.addContact(caller, item));
+              item.contact().isPresent() ? "" : firstLink(caller, item));
       byContact.computeIfAbsent(key, first -> new ArrayList<>()).add(item);
     }
     return byContact.values().stream().map(owed -> row(owed, caller, now, from)).toList();
+  }
+
+  private static String firstLink(Caller caller, WaitingItem item) {
+    return item.isOutsideReply()
+        ? WaitingUrls.task(caller, item)
+        : WaitingUrls.addContact(caller, item);
   }
 
   private static WaitingRow row(List<WaitingItem> owed, Caller caller, Instant now, String from) {
@@ -65,6 +71,11 @@ public record WaitingRow(
     if (first.contact().isPresent()) {
       String remind = WaitingUrls.remind(caller, ids, from);
       controls = List.of(new Control("Send a reminder", "to " + first.who(), remind), call);
+    } else if (first.isOutsideReply()) {
+      controls =
+          List.of(
+              new Control("Record the reply", "from " + first.who(), firstLink(caller, first)),
+              call);
     } else {
       Control add =
           new Control("Add a contact", "for " + first.who(), WaitingUrls.addContact(caller, first));
@@ -72,7 +83,10 @@ public record WaitingRow(
     }
     return new WaitingRow(
         first.organisation(),
-        first.contact().map(TaskContact::name).orElse("No contact"),
+        first
+            .contact()
+            .map(TaskContact::name)
+            .orElse(first.isOutsideReply() ? "Not emailed by Candour" : "No contact"),
         first.contact().map(WaitingRow::note).orElse(""),
         first
             .contact()

@@ -116,9 +116,10 @@ public interface TaskRepository {
       int maximum);
 
   /**
-   * Returns the current tasks of every owner but these: the soonest first, then the undated.
+   * Returns the current tasks of every owner but these, and the replies that outside bodies owe:
+   * the soonest first, then the undated.
    *
-   * @param dates leaves out the undated unless it has no bounds
+   * @param dates leaves out the undated unless it has no bounds, or asks for replies
    */
   List<OpenTaskItem> ofOthers(
       PartnershipId partnership,
