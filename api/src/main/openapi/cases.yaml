@@ -1492,6 +1492,29 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseReturns" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/letter:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: The review's id in the case., schema: { type: string } }
+      - { name: step, in: path, required: true, description: The id of a step that agencies answer., schema: { type: string } }
+      - { name: agency, in: path, required: true, description: The id of the agency that is asked., schema: { type: string } }
+    get:
+      operationId: getRequestLetter
+      tags: [cases]
+      summary: Download the request letter for an agency that does not sign in
+      description: >
+        For the business unit, while the agency owes its return or has been asked to search again. It has the request's
+        message, and the people and addresses that the agency would see online. Recorded in the access log.
+      parameters:
+        - { name: format, in: query, description: "The file format. The default is `word`.", schema: { type: string, enum: [word, pdf] } }
+      responses:
+        "200":
+          description: A Word document or PDF, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "429": { $ref: "#/components/responses/TooOften" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/upload/form:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -4000,6 +4023,8 @@ components:
       properties:
         step: { description: The step of the return that it is about. }
         status: { description: "`lapsed` means that the case ended without a reply. One can still be sent." }
+    AgencySearchChange:
+      x-record: org.candour.api.cases.questions.QuestionsResponse$ChangeResponse
     AgencyQuestionReply:
       x-record: org.candour.api.cases.questions.QuestionsResponse$ReplyResponse
       properties:
@@ -4008,12 +4033,13 @@ components:
       x-record: org.candour.api.cases.questions.QuestionsResource$ReplyUploadResponse
     AgencyQuestionEntry:
       type: object
-      required: [agencies, text, dueOn]
+      required: [agencies]
       additionalProperties: false
       properties:
         agencies: { type: array, items: { type: string } }
-        text: { type: string, maxLength: 20000 }
-        dueOn: { type: string, format: date }
+        searchAgain: { type: boolean, description: "Asks agencies that have sent a return to search again, and shows them the family as it is now. So does any question to an agency that sent a nil return." }
+        text: { type: string, maxLength: 20000, description: "Required unless `searchAgain` is true, which has standard wording." }
+        dueOn: { type: string, format: date, description: "Required unless `searchAgain` is true, which allows 3 working days." }
     AgencyQuestionChange:
       type: object
       required: [do]
@@ -4021,7 +4047,7 @@ components:
       properties:
         do: { type: string, enum: [reply, restrict, chase, withdraw] }
         text: { type: string, maxLength: 20000, description: "The reply. It is optional if `holdsInformation` is false, or is true and there is a file." }
-        holdsInformation: { type: boolean, description: "Required if the question's cause is `correction`, or the agency sent a nil return. Only false confirms a nil return." }
+        holdsInformation: { type: boolean, description: "Required if the question's cause is `correction` or `search`, or the agency sent a nil return. Only false confirms a nil return." }
         givenBy: { type: string, description: "Who gave the reply, if the business unit records it." }
         restricted: { type: boolean, description: "Whether the reply and its files are restricted. The default is false for `reply` and true for `restrict`." }
         files:

@@ -9,6 +9,7 @@ in force from: 2021-02-23
 to be reviewed by: 2021-04-30
 changes: >-
   Ninth version.
+  A referral can give an NHS number.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -101,6 +102,7 @@ facts:
   child-name: { name: Name of the child, takes: short text, means: name of the subject }
   adult-name: { name: Name of the adult, takes: short text, means: name of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  nhs-number: { name: NHS number, hint: "It has 10 digits, and helps health services to find their records.", takes: short text, means: NHS number of the subject }
   incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
@@ -345,7 +347,7 @@ reviews:
       says: Referrals are made to the Business Manager using the referral form.
       cites: Framework, Referral
       level: refuse
-      facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, looked-after, place, normally-resident]
+      facts: [child-name, born, nhs-number, incident-on, council-aware, abuse, died, seriously-harmed, looked-after, place, normally-resident]
       warnings:
         - when: { fact: place, is: elsewhere-in-england }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -930,7 +932,7 @@ reviews:
       says: Referrals are made by professionals. A member of the public should contact the worker involved in the person's care, who assesses the evidence and may refer on their behalf.
       cites: Framework, Referrals
       level: refuse
-      facts: [adult-name, born, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious, normally-resident]
+      facts: [adult-name, born, nhs-number, incident-on, in-area, adult-died, adult-abuse, adult-abuse-serious, normally-resident]
       asks:
         evidence: { name: "What happened, and what evidence supports a review?", hint: "If a member of the public raised the case, include your assessment of their concerns.", takes: text, means: account of what happened, rule: DU-F-03 }
         raised-by: { name: Who raised the case?, one of: { professional: A professional, member-of-public: "A member of the public, and I am referring on their behalf" }, personal: no, rule: DU-F-03 }
@@ -1709,7 +1711,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: business-manager
-      facts: [child-name, born, incident-on, council-aware, abuse, died, place, looked-after]
+      facts: [child-name, born, nhs-number, incident-on, council-aware, abuse, died, place, looked-after]
       warnings:
         - when: { all of: [{ none of: [{ fact: place, is: elsewhere-in-england }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
           advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.
@@ -1753,7 +1755,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: business-manager
-      facts: [adult-name, born, incident-on, adult-died]
+      facts: [adult-name, born, nhs-number, incident-on, adult-died]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }

@@ -6,6 +6,7 @@ version: 9
 in force from: 2020-03-09
 changes: >-
   Ninth version.
+  A referral can give an NHS number. Agencies are told the lawful basis of a new request.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -95,6 +96,7 @@ outside:
 facts:
   child-name: { name: Name of the child, takes: short text, means: name of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  nhs-number: { name: NHS number, hint: "It has 10 digits, and helps health services to find their records.", takes: short text, means: NHS number of the subject }
   incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, personal: no }
   panel-notified: { name: The local authority has notified the national Panel, takes: yes or no, means: something else, personal: no }
@@ -306,7 +308,7 @@ reviews:
       cites: Framework, Duty to notify
       level: refuse
       by: [local-authority]
-      facts: [child-name, born, incident-on, council-aware, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      facts: [child-name, born, nhs-number, incident-on, council-aware, panel-notified-on, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       warnings:
         - when: { fact: place, is: elsewhere-in-england }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -369,7 +371,7 @@ reviews:
         also carries: [KE-L-05, KE-L-10]
         tells: [practice-review-contact]
         asks:
-          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs. Agencies will read your answer.", takes: text, means: legal basis of the request }
         limits:
           - rule: KE-H-02
             says: The Partnership Team sends the request on day 1, on receipt of the notification.
@@ -738,7 +740,7 @@ reviews:
         needed until: report-sign-off
         requests: imrs-returned
         asks:
-          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs. Agencies will read your answer.", takes: text, means: legal basis of the request }
         set by case: The policy does not set a deadline.
       imrs-returned:
         duty: Management review returned
@@ -1136,7 +1138,7 @@ reviews:
     otherwise: If a child's case was notified to the national Panel, refer it for a Rapid Review. Refer an adult's case to the Kent and Medway Safeguarding Adults Board.
     referral:
       rule: KE-E-10
-      facts: [child-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, normally-resident, looked-after]
+      facts: [child-name, born, nhs-number, incident-on, council-aware, abuse, died, seriously-harmed, place, normally-resident, looked-after]
       asks:
         why-criteria:
           name: What happened, and why do you think it meets the criteria for a practice review?
@@ -1256,7 +1258,7 @@ reviews:
         needed until: report-sign-off
         requests: imrs-returned
         asks:
-          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs. Agencies will read your answer.", takes: text, means: legal basis of the request }
         set by case: The policy does not set a deadline.
       imrs-returned:
         duty: Management review returned
@@ -1501,7 +1503,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: partnership-manager
-      facts: [child-name, born, incident-on, died, place, looked-after]
+      facts: [child-name, born, nhs-number, incident-on, died, place, looked-after]
       warnings:
         - when: { all of: [{ none of: [{ fact: place, is: elsewhere-in-england }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
           advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.

@@ -9,6 +9,7 @@ in force from: 2024-10-01
 to be reviewed by: 2025-10-01
 changes: >-
   Ninth version.
+  A referral can give an NHS number.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   In a domestic homicide review, sending the report to the Home Office and recording its reply are separate steps. The Home Office is told of the decision, the Domestic Abuse Commissioner is sent the report, and the report can have a summary.
   The notice about the rapid review log no longer says that the log was sent.
@@ -139,6 +140,7 @@ facts:
     personal: no
   subject-name: { name: Name of the person concerned, takes: short text, means: name of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  nhs-number: { name: NHS number, hint: "It has 10 digits, and helps health services to find their records.", takes: short text, means: NHS number of the subject }
   incident-on: { name: Date of the incident, takes: date, means: date of the incident, event: the incident happened, personal: no }
   professional-aware: { name: When a professional became aware, takes: date and time, means: something else, event: a professional became aware, not before: incident-on, personal: no }
   council-aware: { name: When the council became aware, takes: date and time, means: something else, event: the council became aware, not before: incident-on, personal: no }
@@ -896,7 +898,7 @@ reviews:
       cites: Thresholds, Escalation of disagreement
       level: refuse
       assumed: Any agency may refer a case, and the panel then considers the threshold. Only the council can submit the formal notification.
-      facts: [subject-name, subject, born, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death]
+      facts: [subject-name, subject, born, nhs-number, incident-on, professional-aware, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver, domestic-death]
       warnings:
         - when: { fact: place, is: elsewhere-in-england }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -1704,7 +1706,7 @@ reviews:
       says: Any safeguarding partner or agency with safeguarding duties may refer a case for a Safeguarding Adult Review.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject-name, subject, born, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, normally-resident]
+      facts: [subject-name, subject, born, nhs-number, incident-on, professional-aware, died, died-on, seriously-harmed, abuse, place, looked-after, care-leaver, adult-in-area, adult-abuse-serious, care-needs, worked-together, rough-sleeping, domestic-death, normally-resident]
       reason: MK-F-10
       asks:
         reason: { name: "What happened, and why are you referring this case?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: MK-F-10 }
@@ -2179,7 +2181,7 @@ reviews:
       says: Any partner or agency may refer a death that has not already been notified, if it believes there are important lessons for inter-agency working.
       cites: Thresholds, Escalation of disagreement
       level: refuse
-      facts: [subject-name, subject, born, died, died-on, normally-resident, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route]
+      facts: [subject-name, subject, born, nhs-number, died, died-on, normally-resident, violent-death, by-whom, domestic-death, coercion, honour-based, suicide-after-abuse, professional-aware, dhr-route]
       reason: MK-F-10
       asks:
         reason: { name: "What happened, and why are you referring this case?", hint: "Start with a short account. It appears on the case overview.", takes: text, means: account of what happened, rule: MK-F-10 }
@@ -2860,7 +2862,7 @@ reviews:
     tests: {}
     referral:
       rule: MK-E-13
-      facts: [subject-name, subject, born, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
+      facts: [subject-name, subject, born, nhs-number, abuse, council-aware, died, died-on, seriously-harmed, place, normally-resident, looked-after, care-leaver]
     steps:
       threshold-considered:
         duty: Thresholds considered
@@ -2980,7 +2982,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: mk-together-team
-      facts: [subject-name, subject, born, incident-on, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver]
+      facts: [subject-name, subject, born, nhs-number, incident-on, council-aware, died, died-on, seriously-harmed, abuse, place, normally-resident, looked-after, care-leaver]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }

@@ -8,6 +8,7 @@ in force from: 2014-04-15
 to be reviewed by: 2016-04-15
 changes: >-
   Ninth version.
+  A referral can give an NHS number.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -88,6 +89,7 @@ facts:
   child-name: { name: Full name of the child, takes: short text, means: name of the subject }
   also-known-as: { name: Also known as, takes: short text, means: other names of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  nhs-number: { name: NHS number, hint: "It has 10 digits, and helps health services to find their records.", takes: short text, means: NHS number of the subject }
   incident-at: { name: Date and time of the incident, takes: date and time, means: date of the incident, event: the incident happened, personal: no }
   address: { name: Address, takes: short text, means: address of the subject }
   current-location: { name: Location of the child at the time of referral, takes: short text, means: something else about the subject }
@@ -304,7 +306,7 @@ reviews:
       says: Any agency may refer a case to the Head of Safeguarding for the panel to consider.
       cites: Policy, Process for Multi-Agency Learning Review
       level: refuse
-      facts: [child-name, also-known-as, born, incident-at, address, current-location, sex, scr-likely, case-kind, place, normally-resident]
+      facts: [child-name, also-known-as, born, nhs-number, incident-at, address, current-location, sex, scr-likely, case-kind, place, normally-resident]
       warnings:
         - when: { fact: place, is: elsewhere-in-england }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -1134,7 +1136,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: head-of-safeguarding
-      facts: [child-name, also-known-as, born, incident-at, address]
+      facts: [child-name, also-known-as, born, nhs-number, incident-at, address]
       asks:
         lead-area: { name: Which area leads the review?, takes: short text, means: name of another area, rule: SP-G-01 }
         lead-reference: { name: That area's reference, takes: short text, means: reference number of someone in the case }

@@ -67,6 +67,7 @@ outside:
 facts:
   person-name: { name: Name of the person, takes: short text, means: name of the subject }
   born: { name: Date of birth, takes: date, means: date of birth of the subject }
+  nhs-number: { name: NHS number, hint: "It has 10 digits, and helps health services to find their records.", takes: short text, means: NHS number of the subject }
   incident-on: { name: Date of the incident, hint: "If the person died, also give their date of death, even if it is the same day.", takes: date, means: date of the incident, event: the incident happened, not before: born, personal: no }
   council-aware: { name: When the local authority became aware, takes: date and time, means: something else, event: the local authority became aware, not before: incident-on, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, means: something else, personal: no }
@@ -278,7 +279,7 @@ reviews:
       cites: Working Together, chapter 5
       level: warn
       assumed: Anyone in an agency can make a referral.
-      facts: [person-name, born, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
+      facts: [person-name, born, nhs-number, incident-on, council-aware, abuse, died, seriously-harmed, place, lives-here, looked-after]
       warnings:
         - when: { fact: place, is: elsewhere }
           advice: The incident was elsewhere in England, so that area normally leads the review. If you are making the referral, you can still send it to us. Say where it happened, and tell that area’s safeguarding partnership too. Our own deadlines start unless our business unit takes it as a “Review led by another area”.
@@ -715,7 +716,7 @@ reviews:
       cites: "Care Act, section 44"
       level: warn
       assumed: Anyone in an agency can make a referral. We found no national referral form or notification requirement for adults' cases.
-      facts: [person-name, born, incident-on, abuse, died, seriously-harmed, care-needs, working-together, lives-here]
+      facts: [person-name, born, nhs-number, incident-on, abuse, died, seriously-harmed, care-needs, working-together, lives-here]
       asks:
         what-happened: { name: What happened?, hint: "Give a short account. It appears on the case overview.", takes: text, means: account of what happened }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears in the case summary in the pack.", takes: text, means: how people are being kept safe }
@@ -995,7 +996,7 @@ reviews:
       cites: Domestic abuse guidance
       level: warn
       assumed: This comes from the 2016 guidance. Other agencies can also make a referral.
-      facts: [person-name, born, incident-on, died, close-person]
+      facts: [person-name, born, nhs-number, incident-on, died, close-person]
       warnings:
         - when: { born: born, on: incident-on, under age: 18, words: The person was a child, if not known: no }
           advice: The person was a child, so our local authority may also have to notify the national Panel. This type of review has no task for that notification. Refer the case for a rapid review too.
@@ -1270,7 +1271,7 @@ reviews:
     referral:
       rule: SP-G-01
       by: business-manager
-      facts: [person-name, born, incident-on, council-aware, abuse, died, place, looked-after, care-leaver]
+      facts: [person-name, born, nhs-number, incident-on, council-aware, abuse, died, place, looked-after, care-leaver]
       warnings:
         - when: { all of: [{ none of: [{ fact: place, is: elsewhere }] }, { born: born, on: incident-on, under age: 18, words: The person was a child }], if not known: yes }
           advice: If this is a child's case and the incident was not elsewhere in England, our local authority may still have to notify the national Panel. This type of review has no task for that notification.

@@ -1,7 +1,7 @@
 # How framework.yaml and examples.yaml are cut down to what a partnership covers.
 
 # Shown with the offer of this edition to a partnership that began from an earlier one.
-changes: This update removes the steps and questions that nobody was asked any more, so an integration can no longer send them. In a domestic abuse related death review, sending the report to the Home Office and recording its reply are now separate steps, and the report can have a summary.
+changes: This update removes the steps and questions that nobody was asked any more, so an integration can no longer send them. In a domestic abuse related death review, sending the report to the Home Office and recording its reply are now separate steps, and the report can have a summary. A referral can give an NHS number.
 
 # A partnership that has removed a part's `review` is offered no new sections of that part.
 parts:

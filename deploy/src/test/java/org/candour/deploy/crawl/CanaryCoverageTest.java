@@ -108,7 +108,7 @@ class CanaryCoverageTest {
               "ProposeColleague ColleagueProposed RequestMoreTime MoreTimeRequested AnswerReturnProposal"
                   + " ReturnProposalAnswered CloseReturn ReturnClosed ChangeReturnDueDate"
                   + " RecordNilReturn RestrictReturn ReturnRestricted"),
-          Map.entry(Canary.QUESTION_TO_AGENCY, "AskQuestion QuestionAsked"),
+          Map.entry(Canary.QUESTION_TO_AGENCY, "AskQuestion AskToSearchAgain QuestionAsked"),
           Map.entry(Canary.REPLY_TO_QUESTION, "ReplyToQuestion QuestionReplied"),
           Map.entry(Canary.RETURN, "SendReturn StepDone"),
           Map.entry(Canary.RETURN_SENDER, "UploadReturn ReturnUploaded"),

@@ -223,6 +223,24 @@ class ConfidentialityIT {
         .allMatch(canary -> mk.disclosures().hasRead(Role.DECIDER, canary, CanaryCrawl.PACK_PDF));
   }
 
+  /** The business unit downloads it, but it is the agency that reads it. */
+  @Test
+  void a_request_letter_has_only_what_its_agency_may_read() {
+    CanaryCase mk = store(MAIN_SCENARIO);
+    String url = mk.returnUrl(mk.id("agency of " + Role.DRAFTER)) + "/letter";
+
+    for (String format : List.of("word", "pdf")) {
+      CrawlResponse letter =
+          mk.send(Role.UNIT, CrawlRequest.get("getRequestLetter", url + "?format=" + format));
+      assertThat(mk.disclosures().canariesIn(letter.body()))
+          .contains(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.REQUEST_TO_DRAFTER)
+          .doesNotContainAnyElementsOf(mk.disclosures().hiddenFrom(Role.DRAFTER))
+          .doesNotContainAnyElementsOf(CanaryProtections.NOT_EXPORTED);
+    }
+    assertThat(mk.send(Role.DRAFTER, CrawlRequest.get("getRequestLetter", url)).status())
+        .isEqualTo(404);
+  }
+
   @Test
   void a_member_who_cannot_open_a_late_case_reads_its_row_but_no_typed_text() {
     CanaryCase mk = store(MAIN_SCENARIO);

@@ -2,6 +2,7 @@ package org.candour.application.cases;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +19,9 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.RequestMessage;
 
 /** Maps requests and reminders to agencies to events. */
 record AgencyRequestEventMapper(
@@ -73,7 +76,7 @@ record AgencyRequestEventMapper(
                             ? alreadyAsked(askAgencies)
                             : askAgencies.agencies(),
                         Optional.empty(),
-                        Map.of(AgenciesAsked.WORDS, new Value.Text(text)))));
+                        message(text, askAgencies))));
     askAgencies
         .days()
         .forEach(
@@ -86,6 +89,16 @@ record AgencyRequestEventMapper(
     return all;
   }
 
+  private Map<String, Value> message(String text, AgencyCommand.AskAgencies askAgencies) {
+    Map<String, Value> answers = new HashMap<>(Map.of(AgenciesAsked.WORDS, new Value.Text(text)));
+    review(askAgencies)
+        .ifPresent(
+            review ->
+                answers.putAll(
+                    RequestMessage.legalBasisFor(review, askAgencies.step(), journal.entries())));
+    return answers;
+  }
+
   private static AgenciesAsked asking(
       AgencyCommand.AskAgencies askAgencies,
       Set<String> agencies,
@@ -95,14 +108,18 @@ record AgencyRequestEventMapper(
         askAgencies.review(), askAgencies.step(), agencies, day, false, answers);
   }
 
-  /** Returns the agencies that have already been asked. */
-  private Set<String> alreadyAsked(AgencyCommand.AskAgencies askAgencies) {
+  private Optional<ReviewStatus> review(AgencyCommand.AskAgencies askAgencies) {
     return context
         .data()
         .cases()
         .alreadyDerived(caseId, journal)
         .map(DerivedCase::assessment)
-        .flatMap(assessment -> assessment.review(askAgencies.review()))
+        .flatMap(assessment -> assessment.review(askAgencies.review()));
+  }
+
+  /** Returns the agencies that have already been asked. */
+  private Set<String> alreadyAsked(AgencyCommand.AskAgencies askAgencies) {
+    return review(askAgencies)
         .flatMap(review -> review.step(askAgencies.step()))
         .<Set<String>>map(StepStatus::agencies)
         .orElse(Set.of());

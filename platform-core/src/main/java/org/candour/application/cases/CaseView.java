@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.Officer;
+import org.candour.domain.criteria.NhsNumber;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -558,18 +560,22 @@ public record CaseView(
     return SeenSubjects.of(family, history());
   }
 
-  /** Returns the warnings that a review's referral was given, if the caller can read it. */
+  /**
+   * Returns the warnings that a review's referral was given, if the caller can read it, and any
+   * about an NHS number.
+   */
   public List<String> referralWarnings(ReviewStatus review) {
     List<String> advice =
         review.type().referral().warnings().stream().map(ReferralWarning::advice).toList();
-    return history().stream()
-        .filter(
-            entry ->
-                entry.event() instanceof ReviewEvent.ReviewOpened opened
-                    && opened.review().equals(review.review()))
-        .flatMap(entry -> entry.verdict().marks().stream())
-        .map(EntryFlag::says)
-        .filter(advice::contains)
-        .toList();
+    Stream<String> given =
+        history().stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof ReviewEvent.ReviewOpened opened
+                        && opened.review().equals(review.review()))
+            .flatMap(entry -> entry.verdict().marks().stream())
+            .map(EntryFlag::says)
+            .filter(advice::contains);
+    return Stream.concat(given, NhsNumber.warnings(assessment.facts()).stream()).toList();
   }
 }

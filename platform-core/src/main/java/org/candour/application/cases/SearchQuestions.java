@@ -9,6 +9,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.QuestionEvent.Cause;
 import org.candour.domain.journal.QuestionEvent.QuestionAsked;
+import org.candour.engine.access.AgencySearches;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 
@@ -17,7 +18,6 @@ import org.candour.engine.assessment.AgencyReturn;
  * changed since they replied. An agency that still owes its return sees the change on its form.
  */
 record SearchQuestions(CommandContext context, CaseUpdate update) {
-  private static final int WORKING_DAYS_TO_REPLY = 3;
 
   private static final Map<String, Value> ABOUT_NEW_SUBJECT =
       Map.of(
@@ -59,7 +59,8 @@ record SearchQuestions(CommandContext context, CaseUpdate update) {
 
   /** An agency is not asked what it has yet to answer, because it will use the latest details. */
   private List<JournalEvent> ask(List<AgencyReturn> returns, Map<String, Value> answers) {
-    LocalDate due = context.data().calendar().after(context.today(), WORKING_DAYS_TO_REPLY);
+    LocalDate due =
+        context.data().calendar().after(context.today(), AgencySearches.WORKING_DAYS_TO_REPLY);
     List<AgencyQuestion> open =
         AgencyQuestion.in(update.derived().caseFile().journal(), update.after()).stream()
             .filter(question -> question.cause() == Cause.CORRECTION && question.awaitsReply())

@@ -29,6 +29,7 @@ public enum Meaning {
   INVOLVEMENT("involvement of the agency", Shape.TEXT),
   REASONS("reasons for the decision", Shape.TEXT),
   TERMS("terms of the review", Shape.ANY),
+  LEGAL_BASIS("legal basis of the request", Shape.TEXT_OR_CHOICE),
   PERIOD_START("start of the period under review", Shape.DATE),
   PERIOD_END("end of the period under review", Shape.DATE),
   RECOMMENDATIONS("recommendations of the review", Shape.TEXT),

@@ -47,6 +47,9 @@ public sealed interface AgencyEvent extends JournalEvent {
     /** The answer key for the message. */
     public static final String WORDS = "words";
 
+    /** The answer key for the legal basis that the agencies were given. */
+    public static final String LEGAL_BASIS = "request-legal-basis";
+
     /** The answer keys for the first and last days that the return is to cover. */
     public static final String PERIOD_FROM = "request-period-from";
 
@@ -56,7 +59,7 @@ public sealed interface AgencyEvent extends JournalEvent {
     public static final String REACHED_NO_ONE = "request-reached-no-one";
 
     /** The answers that make up the request, as opposed to the reason for a deadline. */
-    public static final Set<String> REQUEST = Set.of(WORDS, PERIOD_FROM, PERIOD_TO);
+    public static final Set<String> REQUEST = Set.of(WORDS, LEGAL_BASIS, PERIOD_FROM, PERIOD_TO);
 
     public AgenciesAsked {
       agencies = Set.copyOf(agencies);

@@ -30,8 +30,15 @@ public sealed interface QuestionEvent extends JournalEvent {
     PERSON,
     /** A decision was deferred for more information. */
     DEFERRAL,
-    /** A name or date of birth was corrected after the agency's nil return. */
-    CORRECTION
+    /** A subject was added after the agency's return, or corrected after its nil return. */
+    CORRECTION,
+    /** The reviewer or the business unit asked the agency to search again. */
+    SEARCH;
+
+    /** Whether the question's purpose is another search of the agency's records. */
+    public boolean isSearch() {
+      return this == CORRECTION || this == SEARCH;
+    }
   }
 
   /** A question was asked. The entry's sequence number identifies it. */
@@ -44,7 +51,7 @@ public sealed interface QuestionEvent extends JournalEvent {
       Cause cause,
       Map<String, Value> answers)
       implements QuestionEvent {
-    /** The answer key for the question. A correction may leave it out. */
+    /** The answer key for the question. A request to search again may leave it out. */
     public static final String TEXT = "agency-question-text";
 
     public QuestionAsked {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.NhsNumber;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
@@ -291,6 +292,14 @@ public record ReviewType(
 
     public List<ReferralWarning> warningsFor(Facts known) {
       return warnings.stream().filter(warning -> warning.appliesTo(known)).toList();
+    }
+
+    /** Returns all that a referrer is warned of, none of which stops the referral. */
+    public List<String> adviceFor(Facts known) {
+      return Stream.concat(
+              warningsFor(known).stream().map(ReferralWarning::advice),
+              NhsNumber.warnings(known).stream())
+          .toList();
     }
 
     /** Returns the questions that the referral form may ask. */

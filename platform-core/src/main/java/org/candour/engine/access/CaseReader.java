@@ -36,9 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /** One person's roles in a case at present, which determine how much of it they may read. */
 final class CaseReader {
+  /** Holds no role. It has a space, which no account id can. */
+  private static final PersonId LETTER = new PersonId("the reader of a letter");
+
   private final CaseFile caseFile;
   private final Assessment assessment;
   private final PersonId person;
+  private final Optional<String> addressee;
   private final Authority authority;
   private final boolean audits;
   private final boolean onlyLeadsContact;
@@ -50,6 +54,21 @@ final class CaseReader {
 
   CaseReader(
       CaseFile caseFile, Assessment assessment, PersonId person, Optional<AccessProfile> profile) {
+    this(caseFile, assessment, person, profile, Optional.empty());
+  }
+
+  /** Returns the reader of a letter to an agency, who has no other part in the case. */
+  static CaseReader ofLetter(CaseFile caseFile, Assessment assessment, String agency) {
+    return new CaseReader(caseFile, assessment, LETTER, Optional.empty(), Optional.of(agency));
+  }
+
+  private CaseReader(
+      CaseFile caseFile,
+      Assessment assessment,
+      PersonId person,
+      Optional<AccessProfile> profile,
+      Optional<String> addressee) {
+    this.addressee = addressee;
     this.caseFile = caseFile;
     this.assessment = assessment;
     this.person = person;
@@ -113,7 +132,9 @@ final class CaseReader {
   }
 
   boolean represents(String agency) {
-    return !onlyLeadsContact && authority.represents(person, agency);
+    return addressee.isPresent()
+        ? addressee.get().equals(agency)
+        : !onlyLeadsContact && authority.represents(person, agency);
   }
 
   boolean wrote(JournalEntry entry) {
@@ -181,8 +202,19 @@ final class CaseReader {
                     .anyMatch(step -> hasTask(review, step)));
   }
 
-  /** The place of their agency's last return. Empty if it has sent none, or owes another. */
-  Optional<Long> answeredAt() {
+  /**
+   * The last entry whose family details they are given: their agency's last return, or a later
+   * request to search again. Empty if it has sent no return, or owes another.
+   */
+  Optional<Long> familyGivenUntil() {
+    return answeredAt()
+        .map(
+            returned ->
+                new AgencySearches(caseFile.journal(), assessment)
+                    .givenUntil(returned, this::represents));
+  }
+
+  private Optional<Long> answeredAt() {
     Set<ReviewStepKey> returns = new HashSet<>();
     for (ReviewStatus review : assessment.reviews()) {
       for (StepStatus step : review.steps()) {
@@ -223,6 +255,9 @@ final class CaseReader {
 
   /** Returns the restricted text and unsafe addresses that they may not read. */
   RestrictedContent restricted() {
+    if (addressee.isPresent()) {
+      return RestrictedContent.in(caseFile.journal());
+    }
     RestrictedContent hidden =
         RestrictedContent.in(caseFile.journal()).except(this::readsRestricted);
     // Withholding an address from those who typed it would tell them that it is the unsafe one.

@@ -76,7 +76,10 @@ public record CaseVisibilityFilter(
       return VisibleCase.awaiting(
           toDeclare, assessment, new NameDisclosure(caseFile, assessment, reader()));
     }
-    CaseReader reader = reader();
+    return of(assessment, reader());
+  }
+
+  VisibleCase of(Assessment assessment, CaseReader reader) {
     BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
     RestrictedContent hidden = reader.restricted();

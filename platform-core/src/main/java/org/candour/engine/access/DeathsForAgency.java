@@ -21,13 +21,14 @@ import org.candour.engine.family.FamilyFields;
 
 /**
  * Tells an agency which subjects have died, so that it does not try to contact them. Once it has
- * answered it learns of no later death, but one that is withdrawn disappears.
+ * answered it learns of no later death until it is asked to search again, but one that is withdrawn
+ * disappears.
  */
 record DeathsForAgency(CaseFile caseFile, CaseReader reader, Assessment assessment) {
   Family addTo(Family shown) {
     Set<String> dead = dead(assessment.facts(), caseFile.journal());
     if (!dead.isEmpty()) {
-      reader.answeredAt().map(this::deadAt).ifPresent(dead::retainAll);
+      reader.familyGivenUntil().map(this::deadAt).ifPresent(dead::retainAll);
     }
     Family family = shown;
     for (String subject : assessment.facts().bySubject().keySet()) {
@@ -50,7 +51,7 @@ record DeathsForAgency(CaseFile caseFile, CaseReader reader, Assessment assessme
         .flatMap(shown::idsOf)
         .filter(id -> !shown.of(id).equals(assessment.facts().of(id)))
         .forEach(id -> outdated.put(id, assessment.facts().of(id)));
-    return outdated.isEmpty() || !reader.isAskedForReturn() || reader.answeredAt().isPresent()
+    return outdated.isEmpty() || !reader.isAskedForReturn() || reader.familyGivenUntil().isPresent()
         ? shown
         : shown.with(outdated);
   }

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a person who is not a full reader may know of the family: no address that has a safety
- * warning and, once their agency has answered, no later change but a corrected name or birth date.
- * They are always told who must not be contacted, and whose address is withheld.
+ * warning and, once their agency has answered, no later change but a corrected name or birth date
+ * until it is asked to search again. They are always told who must not be contacted, and whose
+ * address is withheld.
  */
 record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   private static final Value YES = new Value.YesNo(true);
@@ -35,7 +36,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   Family family() {
     Journal journal = readable();
     Family now = Family.of(journal, Instant.MAX);
-    Family given = Family.of(untilAnswered(journal), Instant.MAX);
+    Family given = Family.of(asGiven(journal), Instant.MAX);
     Predicate<String> unsafe = unsafeAddresses();
     List<FamilyMember> shown =
         given.members().stream()
@@ -81,8 +82,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   }
 
   private Facts givenFacts() {
-    return new CaseJournalIndex(Instant.MAX, caseFile.withJournal(untilAnswered(readable())))
-        .facts();
+    return new CaseJournalIndex(Instant.MAX, caseFile.withJournal(asGiven(readable()))).facts();
   }
 
   /** Applies the same limits to the facts in which a framework keeps the subject's address. */
@@ -114,8 +114,8 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
         && typed.text().contains(RestrictedWords.MARKER);
   }
 
-  private List<JournalEntry> untilAnswered(Journal journal) {
-    long last = reader.answeredAt().orElse(Long.MAX_VALUE);
+  private List<JournalEntry> asGiven(Journal journal) {
+    long last = reader.familyGivenUntil().orElse(Long.MAX_VALUE);
     return journal.stream().filter(entry -> entry.sequence() <= last).toList();
   }
 
@@ -130,7 +130,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   private Predicate<String> unsafeAddresses() {
     WarnedAddresses warned =
         new WarnedAddresses(caseFile.journal(), caseFile.frameworks().meanings());
-    long asAt = reader.answeredAt().orElse(Long.MAX_VALUE);
+    long asAt = reader.familyGivenUntil().orElse(Long.MAX_VALUE);
     return member -> warned.hides(member, asAt);
   }
 }

@@ -144,6 +144,9 @@ public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Statu
   private Optional<String> standardText() {
     return switch (cause()) {
       case PERSON, DEFERRAL -> Optional.empty();
+      case SEARCH ->
+          Optional.of(
+              "Please search your records again for everyone in this request. Do you hold any information that you have not already sent?");
       case CORRECTION ->
           Optional.of(
               "A name or date of birth has been corrected since your nil return. Please search your records again. Do you hold any information?");
@@ -155,9 +158,12 @@ public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Statu
     return reply.flatMap(known -> textOf(known, replyKey()));
   }
 
-  /** Whether a reply must say Yes or No to holding information, which its words cannot show. */
+  /**
+   * Whether a reply must say Yes or No to holding information, which its words cannot show. Such a
+   * question is a request to search again.
+   */
   public boolean asksWhetherHeld(Assessment assessment) {
-    return cause() == QuestionEvent.Cause.CORRECTION
+    return cause().isSearch()
         || AgencyReturn.find(assessment, asked().review(), asked().step(), agency())
             .filter(AgencyReturn::isNil)
             .isPresent();

@@ -183,7 +183,7 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
     for (KnownEntry known : journal.activeEntries(QuestionEvent.class).toList()) {
       if (known.event() instanceof QuestionEvent.QuestionAsked asked
           && known.sequence() > sent
-          && asked.cause() == QuestionEvent.Cause.CORRECTION
+          && asked.cause().isSearch()
           && asked.returnKey().equals(key())
           && asked.agency().equals(agency)) {
         questions.add(known.sequence());

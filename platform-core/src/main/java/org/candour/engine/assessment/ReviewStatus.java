@@ -449,7 +449,8 @@ public record ReviewStatus(
         .findFirst();
   }
 
-  private Stream<StepStatus> requestsFor(String returnsStep) {
+  /** Returns the steps that request the returns of another. */
+  public Stream<StepStatus> requestsFor(String returnsStep) {
     return steps().stream()
         .filter(
             status ->

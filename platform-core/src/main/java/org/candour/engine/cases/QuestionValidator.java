@@ -33,7 +33,8 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
 
   /** The entry that causes any other question has had its own author checked. */
   private void validateQuestion(QuestionAsked asked) {
-    boolean byPerson = asked.cause() == QuestionEvent.Cause.PERSON;
+    boolean search = asked.cause() == QuestionEvent.Cause.SEARCH;
+    boolean byPerson = search || asked.cause() == QuestionEvent.Cause.PERSON;
     if (byPerson && !requireAsker()) {
       return;
     }
@@ -41,17 +42,22 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
       result.addViolation(AgencyQuestion.ENDED);
     } else if (AgencyReturn.find(context.assessment(), asked.review(), asked.step(), asked.agency())
         .filter(AgencyReturn::takesQuestions)
+        .filter(found -> !search || found.status().isAnswered())
         .isEmpty()) {
       result.addViolation(
-          Reason.input("agencies", "Select only agencies that have been asked for a return."));
+          Reason.input(
+              "agencies",
+              search
+                  ? "Select only agencies that have sent a return."
+                  : "Select only agencies that have been asked for a return."));
     }
     if (asked.dueOn().isBefore(context.authority().day())) {
       result.addViolation(Reason.input("dueOn", "Enter today’s date or a later one."));
     }
     result.addViolation(
-        asked.cause() != QuestionEvent.Cause.CORRECTION
-            ? NarrativeCheck.required(asked.answers(), QuestionAsked.TEXT, "Enter your question.")
-            : NarrativeCheck.optional(asked.answers(), QuestionAsked.TEXT));
+        asked.cause().isSearch()
+            ? NarrativeCheck.optional(asked.answers(), QuestionAsked.TEXT)
+            : NarrativeCheck.required(asked.answers(), QuestionAsked.TEXT, "Enter your question."));
   }
 
   private void validateReply(QuestionReplied replied) {

@@ -33,7 +33,7 @@ public final class QuestionTasks {
         STEP + question.id(),
         Task.Kind.ANSWER_QUESTION,
         TaskOwner.of(new Owner.OfAgency(question.agency(), agency)),
-        "Reply to a question",
+        question.cause().isSearch() ? "Search your records again" : "Reply to a question",
         new Task.Timing(
             question.askedOn(), Optional.empty(), Optional.of(Task.Due.endOf(question.dueOn()))),
         Task.Rank.FIRST);

@@ -77,6 +77,7 @@ public final class FrameworkNames {
     }
     return switch (id) {
       case AgencyEvent.AgenciesAsked.WORDS -> "Message from the business unit";
+      case AgencyEvent.AgenciesAsked.LEGAL_BASIS -> "Legal basis for the request";
       case AgencyEvent.AgenciesAsked.REACHED_NO_ONE -> "Reached no one";
       case AgencyEvent.AgenciesAsked.PERIOD_FROM -> "Start of the period to cover";
       case AgencyEvent.AgenciesAsked.PERIOD_TO -> "End of the period to cover";

@@ -25,7 +25,7 @@ record QuestionEntryFormatter(CaseNames names) {
     return switch (cause) {
       case PERSON -> "Question put to an agency";
       case DEFERRAL -> "Question put to an agency after a deferral";
-      case CORRECTION -> "Agency asked to search again";
+      case CORRECTION, SEARCH -> "Agency asked to search again";
     };
   }
 

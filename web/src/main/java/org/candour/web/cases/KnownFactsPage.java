@@ -6,6 +6,7 @@ import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.NhsNumber;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.engine.progress.ReviewName;
@@ -21,6 +22,7 @@ import org.candour.web.common.form.AnswerLine;
 public record KnownFactsPage(
     CaseHeader head,
     List<AnswerLine> facts,
+    List<String> warnings,
     String change,
     List<Tested> reviews,
     List<Subject> subjects) {
@@ -57,6 +59,7 @@ public record KnownFactsPage(
     return new KnownFactsPage(
         head,
         AnswerLine.of(fields, view.assessment().facts().values()),
+        NhsNumber.warnings(view.assessment().facts()),
         view.assessment().closure().isEmpty() && !view.isLimited() ? head.base() + "/facts" : "",
         several ? List.of() : tested(view, subjects.get(0)),
         several

@@ -44,6 +44,11 @@ public final class ReturnUrls {
     return CaseHeader.url(view) + "/questions";
   }
 
+  /** Returns the URL of the form that asks agencies to search again. */
+  public static String searchAgain(CaseView view) {
+    return ask(view) + "?search=yes";
+  }
+
   /** Returns the URL of the page on which a question is read and answered. */
   public static String question(CaseView view, long id) {
     return ask(view) + "/" + id;
@@ -55,6 +60,10 @@ public final class ReturnUrls {
 
   public static String wordForm(CaseView view, AgencyReturn of) {
     return of(view, of) + "/form";
+  }
+
+  public static String letter(CaseView view, AgencyReturn of) {
+    return of(view, of) + "/letter";
   }
 
   /** Returns the URL at which the business unit records a reply that is not a return. */

@@ -231,6 +231,8 @@ public enum FlashMessage {
   RETURN_CLOSED("The request has been closed. The return is recorded as not received."),
   RETURN_UPLOADED("The return has been saved with its file."),
   QUESTION_ASKED("Your question has been put. Each agency has a task to reply."),
+  SEARCH_REQUESTED(
+      "Each agency now has a task to search again. For one that does not sign in, open its question below to download a letter."),
   QUESTION_REPLIED("The reply has been added to the return."),
   QUESTION_CHASED("The reminder has been recorded."),
   QUESTION_WITHDRAWN("The question has been withdrawn."),

@@ -60,6 +60,12 @@ public class QuestionsResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ONE_NARRATIVE)
   public Response ask(JsonRequest json) {
+    if (json.flag("searchAgain")) {
+      return execute(
+          json,
+          new QuestionCommand.AskToSearchAgain(
+              json.texts("agencies"), json.optionalNarrative("text"), json.optionalDay("dueOn")));
+    }
     return execute(
         json,
         new QuestionCommand.AskQuestion(

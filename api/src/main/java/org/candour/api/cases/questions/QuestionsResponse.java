@@ -4,8 +4,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.family.PersonConcerned;
 import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.domain.journal.QuestionEvent;
+import org.candour.engine.access.SearchChange;
 import org.candour.engine.assessment.AgencyQuestion;
 
 /**
@@ -15,7 +17,12 @@ import org.candour.engine.assessment.AgencyQuestion;
  */
 public record QuestionsResponse(List<QuestionResponse> questions, List<String> askable)
     implements JsonResponse {
-  /** One question, identified by the sequence number of its entry. */
+  /**
+   * One question, identified by the sequence number of its entry.
+   *
+   * @param changes who is new or changed since the agency last searched; absent unless it has yet
+   *     to search again
+   */
   public record QuestionResponse(
       long place,
       String review,
@@ -26,7 +33,11 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
       LocalDate askedOn,
       LocalDate dueOn,
       AgencyQuestion.Status status,
-      Optional<ReplyResponse> reply) {}
+      Optional<ReplyResponse> reply,
+      Optional<List<ChangeResponse>> changes) {}
+
+  /** How one member of the family differs from what an agency last searched for. */
+  public record ChangeResponse(String member, String name, SearchChange change) {}
 
   /** A reply, with the sequence numbers of the entries that attached its files. */
   public record ReplyResponse(
@@ -41,12 +52,24 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
   static QuestionsResponse of(CaseQuestions questions) {
     return new QuestionsResponse(
         questions.all().stream()
-            .map(question -> of(question, questions.isRestricted(question)))
+            .map(
+                question ->
+                    of(question, questions.isRestricted(question), questions.peopleIn(question)))
             .toList(),
         List.copyOf(questions.askable().keySet()));
   }
 
-  private static QuestionResponse of(AgencyQuestion question, boolean restricted) {
+  private static List<ChangeResponse> changes(List<PersonConcerned> people) {
+    return people.stream()
+        .flatMap(
+            person ->
+                person.changes().stream()
+                    .map(change -> new ChangeResponse(person.member().id(), person.name(), change)))
+        .toList();
+  }
+
+  private static QuestionResponse of(
+      AgencyQuestion question, boolean restricted, List<PersonConcerned> people) {
     return new QuestionResponse(
         question.id(),
         question.asked().review(),
@@ -68,6 +91,7 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
                         question.holdsInformation(),
                         question.replyGivenBy(),
                         restricted,
-                        question.replyFiles().stream().sorted().toList())));
+                        question.replyFiles().stream().sorted().toList())),
+        people.isEmpty() ? Optional.empty() : Optional.of(changes(people)));
   }
 }

@@ -354,7 +354,7 @@ class AgencyQuestionTest {
           }
         };
     asking.service = service;
-    assertThat(html(asking.form("tvp"))).contains("Thames Valley Police", "checked");
+    assertThat(html(asking.form("tvp", ""))).contains("Thames Valley Police", "checked");
     FormData sent =
         FormData.empty()
             .with("agencies", List.of("tvp", "cnwl"))

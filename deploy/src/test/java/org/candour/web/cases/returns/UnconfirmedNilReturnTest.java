@@ -139,8 +139,8 @@ class UnconfirmedNilReturnTest {
 
     assertThat(questions(UNIT)).extracting(AgencyQuestion::agency).containsExactly("org-1");
     assertThat(mail())
-        .contains("joanna", "question")
-        .doesNotContain("Search your records again", "Ruben");
+        .contains("joanna", "Search your records again")
+        .doesNotContain("We have corrected", "Ruben");
     assertThat(onTheTab()).isEqualTo("Unconfirmed nil return");
     assertThat(report())
         .contains("The nil return from Hopfield Primary School (fictional) is unconfirmed");

@@ -7,14 +7,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.PersonConcerned;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.access.AgencyDisclosure;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.DeferralEntries;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.QuestionAskers;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
@@ -27,9 +31,18 @@ import org.candour.engine.validation.KnownEntry;
  * @param manages whether the user asks, chases and withdraws questions
  * @param askable the agencies that the user can ask now, each with the return that a reply would
  *     join
+ * @param searches the requests to search again that await a reply
  */
 public record CaseQuestions(
-    CaseView view, List<AgencyQuestion> all, boolean manages, Map<String, ReviewStepKey> askable) {
+    CaseView view,
+    List<AgencyQuestion> all,
+    boolean manages,
+    Map<String, ReviewStepKey> askable,
+    List<Search> searches) {
+
+  /** Whom a question asks its agency to search for, with the details that the agency is given. */
+  public record Search(long question, List<PersonConcerned> people) {}
+
   /** Reads them for the user of a view, without any further query. */
   public static CaseQuestions of(RequestContext.OpenedCase opened, CaseView view) {
     PersonId person = view.caller().user().person();
@@ -51,7 +64,46 @@ public record CaseQuestions(
     }
     List<AgencyQuestion> visible =
         AgencyQuestion.in(Journal.of(view.history()), opened.assessment());
-    return new CaseQuestions(view, visible, manages, askable);
+    return new CaseQuestions(
+        view,
+        visible,
+        manages,
+        askable,
+        new LazyList<>(
+            () ->
+                visible.stream().flatMap(question -> search(question, opened).stream()).toList()));
+  }
+
+  private static Optional<Search> search(
+      AgencyQuestion question, RequestContext.OpenedCase opened) {
+    Assessment whole = opened.assessment();
+    return AgencyReturn.find(
+            whole, question.asked().review(), question.asked().step(), question.agency())
+        .filter(asked -> question.awaitsReply() && question.asksWhetherHeld(whole))
+        .map(asked -> AgencyDisclosure.of(opened.caseFile(), whole, asked))
+        .map(given -> new Search(question.id(), PersonConcerned.all(given)));
+  }
+
+  /** Returns whom a question asks its agency to search for; none unless it awaits such a reply. */
+  public List<PersonConcerned> peopleIn(AgencyQuestion question) {
+    return searches.stream()
+        .filter(search -> search.question() == question.id())
+        .flatMap(search -> search.people().stream())
+        .toList();
+  }
+
+  /** Returns the agencies that the user can ask to search again. */
+  public List<String> searchable() {
+    return askable.entrySet().stream()
+        .filter(agency -> manages && hasReplied(agency.getKey(), agency.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean hasReplied(String agency, ReviewStepKey returns) {
+    return AgencyReturn.find(view.assessment(), returns.review(), returns.step(), agency)
+        .filter(asked -> asked.status().isAnswered())
+        .isPresent();
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.candour.application.cases.questions;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ import org.candour.domain.journal.QuestionEvent.QuestionAsked;
 import org.candour.domain.journal.QuestionEvent.QuestionReplied;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.access.AgencySearches;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.QuestionAskers;
 import org.candour.engine.protections.RestrictedContent;
@@ -44,6 +46,9 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
         CaseQuestions.of(opened, new CaseViewBuilder(context.request()).ofCase(opened));
     if (command instanceof QuestionCommand.AskQuestion ask) {
       return append(asked(ask, questions));
+    }
+    if (command instanceof QuestionCommand.AskToSearchAgain search) {
+      return append(asked(search, questions));
     }
     if (command instanceof QuestionCommand.ReplyToQuestion reply) {
       return reply(reply, require(questions, reply.question()), files);
@@ -90,15 +95,48 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
     Map<String, Value> answers = Map.of(QuestionAsked.TEXT, text(ask.text()));
     QuestionEvent.Cause cause =
         questions.followsDeferral() ? QuestionEvent.Cause.DEFERRAL : QuestionEvent.Cause.PERSON;
+    return toEach(ask.agencies(), questions, ask.dueOn(), cause, answers);
+  }
+
+  private List<JournalEvent> asked(
+      QuestionCommand.AskToSearchAgain search, CaseQuestions questions) {
+    if (!questions.manages()) {
+      throw RollbackException.refused(QuestionAskers.ONLY);
+    }
+    if (AgencyQuestion.hasEnded(opened.assessment())) {
+      throw RollbackException.refused(AgencyQuestion.ENDED);
+    }
+    if (search.agencies().isEmpty() || !questions.searchable().containsAll(search.agencies())) {
+      throw RollbackException.refused(
+          Reason.input("agencies", "Select one or more agencies that have sent a return."));
+    }
+    Optional<String> words = search.text().filter(text -> !text.isBlank());
+    words.ifPresent(this::refuseProtectedWords);
+    LocalDate usual =
+        context.data().calendar().after(context.today(), AgencySearches.WORKING_DAYS_TO_REPLY);
+    return toEach(
+        search.agencies(),
+        questions,
+        search.dueOn().orElse(usual),
+        QuestionEvent.Cause.SEARCH,
+        words.map(typed -> Map.of(QuestionAsked.TEXT, text(typed))).orElse(Map.of()));
+  }
+
+  private static List<JournalEvent> toEach(
+      Set<String> agencies,
+      CaseQuestions questions,
+      LocalDate dueOn,
+      QuestionEvent.Cause cause,
+      Map<String, Value> answers) {
     return questions.askable().entrySet().stream()
-        .filter(agency -> ask.agencies().contains(agency.getKey()))
+        .filter(agency -> agencies.contains(agency.getKey()))
         .<JournalEvent>map(
             agency ->
                 new QuestionAsked(
                     agency.getValue().review(),
                     agency.getValue().step(),
                     agency.getKey(),
-                    ask.dueOn(),
+                    dueOn,
                     cause,
                     answers))
         .toList();

@@ -9,7 +9,6 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 
@@ -85,7 +84,7 @@ public record PublicReferralView(
 
   private static Stream<String> warnings(ReviewType.Referral form, SentReferral sent) {
     return Stream.concat(
-        form.warningsFor(sent.facts()).stream().map(ReferralWarning::advice),
+        form.adviceFor(sent.facts()).stream(),
         form.questions().stream()
             .flatMap(question -> question.warning(sent.referral().answers()).stream())
             .map(Reason::message));

@@ -39,6 +39,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.RequestMessage;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.validation.Authority;
 
@@ -123,6 +124,9 @@ final class ReturnRequestHandler {
     // selected.
     amend(request, agencies.isEmpty() || requestStep.isPresent() ? owing() : agencies);
     requireDueDate(requestStep.isPresent() ? owing() : fresh);
+    if (request.message().isEmpty()) {
+      giveLegalBasis(requestStep.isPresent() ? owing() : fresh);
+    }
 
     Set<String> notified = new TreeSet<>(outstanding());
     notified.removeAll(outstandingBefore);
@@ -241,9 +245,10 @@ final class ReturnRequestHandler {
   private void amend(ReturnRequestCommand.RequestReturns request, Set<String> agencies) {
     List<JournalEvent> shared = new ArrayList<>();
     Map<String, Value> terms = new HashMap<>(ReturnPeriod.in(request.answers()).answers());
-    request
-        .message()
-        .ifPresent(text -> terms.put(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(text)));
+    if (request.message().isPresent()) {
+      terms.put(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(request.message().get()));
+      terms.putAll(legalBasis());
+    }
     // Once the policy's date has passed, a new one must not excuse an agency that missed it.
     Set<String> undated = new TreeSet<>(step().needingOwnDate());
     undated.retainAll(agencies);
@@ -261,6 +266,20 @@ final class ReturnRequestHandler {
         .forEach(
             (agency, day) -> individual.add(asked(Set.of(agency), Optional.of(day), Map.of())));
     append(individual, context.options().why(), EntryBasis.ACT);
+  }
+
+  private Map<String, Value> legalBasis() {
+    return RequestMessage.legalBasisFor(review(), command.step(), open().caseFile().journal());
+  }
+
+  /** A request that has no message still gives its legal basis. */
+  private void giveLegalBasis(Set<String> asked) {
+    Map<String, Value> basis = legalBasis();
+    Set<String> agencies = new TreeSet<>(asked);
+    agencies.retainAll(outstanding());
+    if (!basis.isEmpty() && !agencies.isEmpty()) {
+      append(List.of(asked(agencies, Optional.empty(), basis)), Optional.empty(), EntryBasis.ACT);
+    }
   }
 
   /** Once the policy's date has passed, an agency that is asked needs a date of its own. */

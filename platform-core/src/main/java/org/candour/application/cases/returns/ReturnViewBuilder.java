@@ -2,7 +2,6 @@ package org.candour.application.cases.returns;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.ReturnReadCheck;
 import org.candour.application.common.journal.JournalFormat;
@@ -11,8 +10,8 @@ import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
-import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
@@ -21,6 +20,8 @@ import org.candour.engine.access.AccessRules;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.participants.RequestMessage;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
 
@@ -142,16 +143,13 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   }
 
   private Optional<String> requestMessage(ReturnLocator locator) {
-    return AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
-        .withoutRestricted()
-        .asOf(request.now())
-        .active(AgenciesAsked.class)
-        .filter(
-            asked -> asked.review().equals(locator.review()) && asked.step().equals(locator.step()))
-        .filter(asked -> asked.agencies().contains(locator.agency()))
-        .flatMap(asked -> Stream.ofNullable(asked.answers().get(AgenciesAsked.WORDS)))
-        .reduce((first, last) -> last)
-        .map(message -> message.open().displayText());
+    Journal readable =
+        AccessEngine.visibility(opened.caseFile(), opened.assessment(), request.person())
+            .withoutRestricted()
+            .asOf(request.now());
+    return RequestMessage.of(
+            new ReviewStepKey(locator.review(), locator.step()), locator.agency(), readable)
+        .text();
   }
 
   /** Returns the draft's answers to questions. */

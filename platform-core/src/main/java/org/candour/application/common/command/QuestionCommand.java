@@ -15,6 +15,17 @@ public sealed interface QuestionCommand extends Command {
       implements QuestionCommand {}
 
   /**
+   * Asks agencies that have replied to search their records again, for the family as it is now.
+   *
+   * @param text takes the place of the standard wording
+   * @param dueOn empty for the usual time to reply
+   */
+  @Stored("AskAgenciesToSearchAgain")
+  @CommandLabel("Ask agencies to search again")
+  record AskToSearchAgain(Set<String> agencies, Optional<String> text, Optional<LocalDate> dueOn)
+      implements QuestionCommand {}
+
+  /**
    * Replies to a question.
    *
    * @param uploads the tokens of the files that go with it

@@ -39,7 +39,7 @@ import org.candour.engine.reports.SendingRule;
  */
 record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDate today) {
 
-  private static final String MARKING = "OFFICIAL-SENSITIVE";
+  static final String MARKING = "OFFICIAL-SENSITIVE";
   private static final String WHO_TO_RING = "who to ring";
   private static final int MAX_NEXT_STEPS = 3;
 
@@ -55,7 +55,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     to.kind().policyText(view.framework()).map(Passage.Words::new).ifPresent(body::add);
     body.add(new Passage.Words(contact()));
     body.add(new Passage.Words("Yours faithfully,"));
-    body.add(new Passage.Words(signature()));
+    body.add(new Passage.Words(signature(view, letterhead)));
     String subject = report().map(ReportTemplate::name).orElseGet(this::reviewName);
     return new GeneratedPaper(
         subject + ": " + view.reference(),
@@ -125,7 +125,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
   }
 
   /** A letter is from the user who sends it. Signing off a report is not signing a letter. */
-  private String signature() {
+  static String signature(CaseView view, Letterhead letterhead) {
     return view.caller().name()
         + "\n"
         + view.caller().capacities().stream().findFirst().orElse("")

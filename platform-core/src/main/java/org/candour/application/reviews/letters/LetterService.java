@@ -2,13 +2,17 @@ package org.candour.application.reviews.letters;
 
 import java.util.Optional;
 import java.util.function.Function;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.papers.LetterheadService;
+import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
 import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.engine.assessment.AgencyReturn;
 
 /**
  * Generates letters about a case for the full readers of a review. Letters are not stored, but each
@@ -52,6 +56,46 @@ public record LetterService(QueryRunner queries) {
                                         .paper())),
         (request, row, shown) ->
             request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));
+  }
+
+  /**
+   * Generates the request letter for an agency that does not sign in. Empty outside the business
+   * unit, or if the agency has nothing to search for.
+   */
+  public Optional<GeneratedPaper> request(TenantUser user, ReturnLocator at) {
+    return queries
+        .ofCase(
+            user,
+            ReadKind.PAPER,
+            at.reference(),
+            (request, opened) ->
+                requestLetter(request, opened, at)
+                    .map(
+                        letter ->
+                            new Written(
+                                letter.title(),
+                                letter.paper(
+                                    LetterheadService.printed(request),
+                                    BusinessUnitContact.findWithAddress(request, opened.caseFile()),
+                                    request.today()))),
+            (request, row, shown) -> request.logPaper(shown.title(), row.id()))
+        .map(Written::paper);
+  }
+
+  private record Written(String title, GeneratedPaper paper) {}
+
+  private static Optional<RequestLetter> requestLetter(
+      RequestContext request, RequestContext.OpenedCase opened, ReturnLocator at) {
+    if (!request.caller().canManageCases()) {
+      return Optional.empty();
+    }
+    return ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .flatMap(
+            view ->
+                AgencyReturn.find(opened.assessment(), at.review(), at.step(), at.agency())
+                    .flatMap(
+                        asked ->
+                            RequestLetter.of(view, opened.caseFile(), opened.assessment(), asked)));
   }
 
   /** Returns empty while the user still has to make a required declaration. */

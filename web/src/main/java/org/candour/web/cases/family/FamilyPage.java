@@ -8,6 +8,7 @@ import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.family.Genogram;
 import org.candour.engine.family.Family;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.SearchOffer;
 import org.candour.web.common.SafeHtml;
 import org.candour.web.common.form.AnswerLine;
 
@@ -33,7 +34,8 @@ public record FamilyPage(
     List<AnswerLine> omissions,
     List<ChronologySection> chronology,
     String noChronology,
-    String contactSummary) {
+    String contactSummary,
+    List<SearchOffer> searchOffers) {
 
   /** A subject, with what the heading calls them. */
   public record Subject(String name, FamilyMemberView person) {}
@@ -78,7 +80,8 @@ public record FamilyPage(
             ? List.of()
             : List.of(ChronologySection.of(chronology, family, CaseHeader.url(view), filter)),
         whyEmpty(chronology),
-        contactSummary);
+        contactSummary,
+        SearchOffer.in(view));
   }
 
   private static String whyEmpty(CaseChronology chronology) {

@@ -4,13 +4,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.cases.family.SubjectView;
+import org.candour.application.cases.family.PersonConcerned;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.NhsNumber;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.SearchChange;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.common.form.AnswerLine;
@@ -24,18 +25,32 @@ import org.candour.web.common.form.AnswerLine;
  */
 public record PeopleConcerned(List<Person> people, List<Person> adults, List<AnswerLine> details) {
 
-  /** A person to look up in the agency's records. Unknown details are empty. */
-  public record Person(String name, String born, String description, FamilyMemberView member) {}
+  /**
+   * A person to look up in the agency's records. Unknown details are empty.
+   *
+   * @param changes what is different since the agency last searched
+   */
+  public record Person(
+      String name, String born, String description, FamilyMemberView member, List<String> changes) {
+    public static Person of(PersonConcerned person, CaseView view) {
+      return new Person(
+          person.name(),
+          person.born(),
+          person.description(),
+          FamilyMemberView.of(view, person.member()),
+          person.changes().stream().map(SearchChange::label).toList());
+    }
+  }
 
   public static PeopleConcerned of(CaseView view) {
     LocalDate today = LondonTime.dayOf(view.assessment().about());
     List<Person> people = new ArrayList<>();
     List<Person> adults = new ArrayList<>();
-    SubjectView.all(view).forEach(each -> subject(each, view).ifPresent(people::add));
-    for (FamilyMember member : view.family().householdFirst()) {
-
-      List<Person> group = isChild(member, today) ? people : adults;
-      group.add(person(member, view));
+    for (PersonConcerned person : PersonConcerned.all(view.family(), view.assessment().facts())) {
+      boolean first =
+          view.family().isAnySubject(person.member()) || isChild(person.member(), today);
+      List<Person> group = first ? people : adults;
+      group.add(Person.of(person, view));
     }
     return new PeopleConcerned(people, adults, details(view));
   }
@@ -43,43 +58,6 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
   /** Returns the subjects and children, and then the adults. */
   public List<Person> everyone() {
     return Stream.concat(people.stream(), adults.stream()).toList();
-  }
-
-  private static Optional<Person> subject(SubjectView each, CaseView view) {
-    CaseSubject subject = CaseSubject.of(each.facts());
-    boolean several = view.family().subjects().size() > 1;
-    String role =
-        several
-            ? "A subject of the review"
-                + each.harm().filter(harm -> !each.member().hasDied()).map(". "::concat).orElse("")
-            : "The subject of the review";
-    String otherNames =
-        subject.names().stream()
-            .skip(1)
-            .map(other -> ". Also known as " + other)
-            .collect(Collectors.joining());
-
-    String born = each.birth().orElse("");
-    return subject.names().stream()
-        .findFirst()
-        .or(() -> Optional.of(each.name()).filter(name -> several))
-        .map(
-            name ->
-                new Person(
-                    name,
-                    born,
-                    role + death(each.member()) + otherNames + address(each.member()),
-                    FamilyMemberView.of(view, each.member())));
-  }
-
-  private static String address(FamilyMember member) {
-    return member.isAddressWithheld()
-        ? ". Address withheld"
-        : member.address().map(address -> ". " + address).orElse("");
-  }
-
-  private static String death(FamilyMember member) {
-    return member.hasDied() ? ". Has died" : "";
   }
 
   private static boolean isChild(FamilyMember member, LocalDate today) {
@@ -91,18 +69,7 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
             .isPresent();
   }
 
-  private static Person person(FamilyMember member, CaseView view) {
-    return new Person(
-        member.displayName(),
-        FamilyMemberView.birth(member),
-        view.family().relationshipOf(member)
-            + death(member)
-            + member.otherNames().map(names -> ". Also known as " + names).orElse("")
-            + address(member),
-        FamilyMemberView.of(view, member));
-  }
-
-  /** Omits the names and date of birth, which the page already shows. */
+  /** Omits the names, date of birth and NHS number, which the page already shows. */
   private static List<AnswerLine> details(CaseView view) {
     KnownFactsPage known = KnownFactsPage.of(view);
     if (!known.subjects().isEmpty()) {
@@ -124,7 +91,9 @@ public record PeopleConcerned(List<Person> people, List<Person> adults, List<Ans
             line ->
                 subject.names().isEmpty()
                     || !(subject.names().contains(line.answer().strip())
-                        || subject.born().equals(Optional.of(line.answer()))))
+                        || subject.born().equals(Optional.of(line.answer()))
+                        || NhsNumber.in(view.assessment().facts())
+                            .equals(Optional.of(new NhsNumber(line.answer().strip())))))
         .toList();
   }
 }

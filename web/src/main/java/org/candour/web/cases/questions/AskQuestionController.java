@@ -8,6 +8,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +22,7 @@ import org.candour.engine.text.NameComparator;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.SearchOffer;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
@@ -30,15 +32,17 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/** The form on which the reviewer or the business unit puts a question to agencies. */
+/**
+ * The form on which the reviewer or the business unit puts a question to agencies, or asks them to
+ * search again.
+ */
 @Path("p/{partnership}/cases/{reference}/questions")
 public class AskQuestionController extends AbstractPageController {
   private static final Control<List<String>> AGENCIES = Control.checkboxes("agencies");
   private static final Control<String> TEXT =
-      Control.narrative(QuestionEvent.QuestionAsked.TEXT, "The question")
-          .required("Enter your question");
-  private static final Control<LocalDate> DUE =
-      Control.date("dueOn", "The date").required("Enter the date you need the reply by");
+      Control.narrative(QuestionEvent.QuestionAsked.TEXT, "The question");
+  private static final Control<LocalDate> DUE = Control.date("dueOn", "The date");
+  private static final String SEARCH = "search";
 
   @Inject QuestionService service;
 
@@ -46,53 +50,73 @@ public class AskQuestionController extends AbstractPageController {
    * View model of the form, which has no agencies if none can be asked.
    *
    * @param deferred whether the user has deferred a decision, which is still awaited
+   * @param search whether the form asks agencies to search again
    */
-  public record View(String action, String back, boolean deferred, List<Question.Pick> agencies) {}
+  public record View(
+      String action, String back, boolean deferred, boolean search, List<Question.Pick> agencies) {}
 
   @GET
-  public Response form(@QueryParam("agency") @DefaultValue("") String selected) {
+  public Response form(
+      @QueryParam("agency") @DefaultValue("") String selected,
+      @QueryParam(SEARCH) @DefaultValue("") String search) {
     CaseQuestions questions = found(service.view(user(), reference));
-    if (!questions.view().toDeclare().isEmpty()) {
-      return DeclarationLinks.redirect(questions.view(), ReturnUrls.ask(questions.view()));
+    CaseView view = questions.view();
+    boolean again = search.equals("yes");
+    if (!view.toDeclare().isEmpty()) {
+      return DeclarationLinks.redirect(
+          view, again ? ReturnUrls.searchAgain(view) : ReturnUrls.ask(view));
     }
-    return flow(questions).show(FormData.empty().with(AGENCIES.name(), selected));
+    List<String> ticked =
+        again
+            ? SearchOffer.in(view).stream().flatMap(offer -> offer.agencies().stream()).toList()
+            : List.of(selected);
+    return flow(questions, again).show(FormData.empty().with(AGENCIES.name(), ticked));
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response ask(FormData data) {
     CaseQuestions questions = found(service.view(user(), reference));
-    return flow(questions)
+    boolean again = data.is(SEARCH, "yes");
+    return flow(questions, again)
         .submit(
             data,
-            options ->
-                service.execute(
-                    user(),
-                    reference,
-                    new QuestionCommand.AskQuestion(
-                        Set.copyOf(data.all(AGENCIES.name())), TEXT.get(data), DUE.get(data)),
-                    options),
+            options -> service.execute(user(), reference, command(data, again), options),
             ReturnUrls.tab(questions.view()),
-            FlashMessage.QUESTION_ASKED);
+            again ? FlashMessage.SEARCH_REQUESTED : FlashMessage.QUESTION_ASKED);
   }
 
-  private FormFlow flow(CaseQuestions questions) {
+  private static QuestionCommand command(FormData data, boolean again) {
+    Set<String> agencies = Set.copyOf(data.all(AGENCIES.name()));
+    return again
+        ? new QuestionCommand.AskToSearchAgain(agencies, TEXT.find(data), DUE.find(data))
+        : new QuestionCommand.AskQuestion(agencies, TEXT.get(data), DUE.get(data));
+  }
+
+  private FormFlow flow(CaseQuestions questions, boolean again) {
     require(questions.isAsker());
     CaseView view = questions.view();
     return FormFlow.of(
             "questions/ask.vm",
-            CaseHeader.subpage(view, "Ask an agency a question"),
+            CaseHeader.subpage(
+                view, again ? "Ask agencies to search again" : "Ask an agency a question"),
             form ->
                 new View(
                     ReturnUrls.ask(view),
                     ReturnUrls.tab(view),
-                    questions.followsDeferral(),
-                    agencies(questions, form.data())))
-        .controls(AGENCIES, TEXT, DUE);
+                    !again && questions.followsDeferral(),
+                    again,
+                    agencies(questions, again, form.data())))
+        .controls(
+            AGENCIES,
+            again ? TEXT : TEXT.required("Enter your question"),
+            again ? DUE : DUE.required("Enter the date you need the reply by"));
   }
 
-  private static List<Question.Pick> agencies(CaseQuestions questions, FormData data) {
-    return questions.askable().keySet().stream()
+  private static List<Question.Pick> agencies(
+      CaseQuestions questions, boolean again, FormData data) {
+    Collection<String> agencies = again ? questions.searchable() : questions.askable().keySet();
+    return agencies.stream()
         .map(
             id ->
                 new Question.Pick(

@@ -71,7 +71,7 @@ public record QuestionCard(
   private static String asked(AgencyQuestion question, CaseView view) {
     String cause =
         switch (question.cause()) {
-          case PERSON -> "by " + author(question.entry(), view);
+          case PERSON, SEARCH -> "by " + author(question.entry(), view);
           case DEFERRAL -> "after a deferral";
           case CORRECTION -> "after a correction";
         };

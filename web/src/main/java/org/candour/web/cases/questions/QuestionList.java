@@ -6,6 +6,7 @@ import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.SearchOffer;
 
 /**
  * The questions on the Returns tab.
@@ -13,8 +14,14 @@ import org.candour.web.cases.ReturnUrls;
  * @param all the most urgent first
  * @param beside those put to the agency whose return is open, oldest first
  * @param askUrl empty if the user cannot ask one
+ * @param searchUrl empty if there is no agency that they can ask to search again
  */
-public record QuestionList(List<QuestionCard> all, List<QuestionCard> beside, String askUrl) {
+public record QuestionList(
+    List<QuestionCard> all,
+    List<QuestionCard> beside,
+    String askUrl,
+    String searchUrl,
+    List<SearchOffer> searchOffers) {
   public static QuestionList of(CaseQuestions questions, Optional<AgencyReturn> open) {
     return new QuestionList(
         questions.all().stream()
@@ -27,6 +34,8 @@ public record QuestionList(List<QuestionCard> all, List<QuestionCard> beside, St
             .filter(question -> question.status() != AgencyQuestion.Status.WITHDRAWN)
             .map(question -> QuestionCard.of(questions, question))
             .toList(),
-        questions.canAsk() ? ReturnUrls.ask(questions.view()) : "");
+        questions.canAsk() ? ReturnUrls.ask(questions.view()) : "",
+        questions.searchable().isEmpty() ? "" : ReturnUrls.searchAgain(questions.view()),
+        SearchOffer.in(questions.view()));
   }
 }

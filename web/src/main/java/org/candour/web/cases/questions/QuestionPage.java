@@ -4,14 +4,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.PersonConcerned;
 import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.family.PeopleConcerned;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question;
@@ -21,10 +24,15 @@ import org.candour.web.common.form.Question;
  *
  * @param files those of the reply that the reader can open
  * @param held the files that have been uploaded for a reply that is not yet sent
+ * @param people whom the agency is asked to search for; none if it is not
+ * @param letter the URL of the request letter; empty if the reader cannot download one
  * @param actions what else the reader can do, by the value of {@code do}
  */
 public record QuestionPage(
     QuestionCard card,
+    boolean search,
+    List<PeopleConcerned.Person> people,
+    String letter,
     String caseUrl,
     String back,
     List<Link> files,
@@ -50,8 +58,23 @@ public record QuestionPage(
     } else if (questions.canRestrict(question)) {
       actions.put("restrict", "Restrict this reply");
     }
+    List<PersonConcerned> people = questions.peopleIn(question);
     return new QuestionPage(
         QuestionCard.of(questions, question),
+        question.cause().isSearch(),
+        people.stream().map(person -> PeopleConcerned.Person.of(person, view)).toList(),
+        AgencyReturn.find(
+                view.assessment(),
+                question.asked().review(),
+                question.asked().step(),
+                question.agency())
+            .filter(
+                asked ->
+                    view.caller().canManageCases()
+                        && !people.isEmpty()
+                        && question.status().isOwed())
+            .map(asked -> ReturnUrls.letter(view, asked))
+            .orElse(""),
         CaseHeader.url(view),
         view.isLimited() ? CaseHeader.url(view) : ReturnUrls.tab(view),
         files(view, question),

@@ -24,7 +24,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.pathway.ReferralWarning;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
@@ -104,12 +103,8 @@ record ReferralForm(
 
   /** Returns what the policy warns of in these answers, which does not stop the referral. */
   List<String> cautions() {
-    return type
-        .referral()
-        .warningsFor(subjects().map(ReferralSubjectsForm::facts).orElseGet(this::allFacts))
-        .stream()
-        .map(ReferralWarning::advice)
-        .toList();
+    return type.referral()
+        .adviceFor(subjects().map(ReferralSubjectsForm::facts).orElseGet(this::allFacts));
   }
 
   ReferralForm with(FormData answers) {

@@ -312,6 +312,9 @@ record ReferralPersonForm(ReferralForm form, int number) {
           linkControls(
               RELATIONSHIP.withHint(
                   "What this person is to the other you are referring, such as their sister. Leave blank if you do not know")));
+      factControls()
+          .filter(fact -> fact.field().meaning() == Meaning.SUBJECT_NHS_NUMBER)
+          .forEach(controls::add);
       controls.add(detail(FamilyFields.HOUSEHOLD));
       home().forEach(controls::add);
     } else {

@@ -1,5 +1,6 @@
 package org.candour.web.cases.returns;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,11 +12,13 @@ import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.cases.referral.ReferrerService;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.application.people.organisations.ReferrerListing;
 import org.candour.domain.body.Agency;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 import org.candour.web.people.organisations.OrganisationContactFields;
@@ -58,12 +61,31 @@ final class AgencyOptionsBuilder {
   /** Returns the agencies already linked to the case: the referrer and those asked before. */
   private Set<String> linkedToCase() {
     return Stream.concat(
-            Stream.concat(Stream.of(target.review().agency()), target.inherited(view).stream()),
+            Stream.concat(Stream.of(referrer()), target.inherited(view).stream()),
             view.assessment().reviews().stream()
                 .flatMap(review -> review.steps().stream())
                 .filter(step -> step.step().owner() instanceof Owner.EachInvolvedAgency)
                 .flatMap(step -> step.agencies().stream()))
         .collect(Collectors.toSet());
+  }
+
+  /** A school or surgery refers under its category, but the request is for the organisation. */
+  private String referrer() {
+    ReviewStatus review = target.review();
+    return view.referrals().all().stream()
+        .filter(
+            referral ->
+                referral.agency().equals(review.agency()) && referral.laterReview().isEmpty())
+        .min(Comparator.comparing(referral -> !referral.opened(review)))
+        .flatMap(
+            referral ->
+                ReferrerListing.organisationOf(
+                    directory.directory(),
+                    view.caller().framework(),
+                    referral.agency(),
+                    referral.answers(),
+                    referral.entry().entry().metadata().recorded()))
+        .orElse(review.agency());
   }
 
   List<AgencyOption.Group> build() {

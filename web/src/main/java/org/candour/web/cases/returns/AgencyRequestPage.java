@@ -2,12 +2,15 @@ package org.candour.web.cases.returns;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.Incident;
 import org.candour.domain.body.Register;
+import org.candour.domain.criteria.NhsNumber;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.text.NameComparator;
@@ -15,6 +18,7 @@ import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ProtectionLinks;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -40,6 +44,10 @@ import org.candour.web.people.organisations.OrganisationFields;
  * @param mailServer whether emails are sent
  * @param needsReason whether the request was refused for want of a reason
  * @param addressWarning says whose address agencies will not see; empty if none is hidden
+ * @param warnings what looks wrong in the details that agencies will search for
+ * @param aboutIncident whether the request is about a case, and not an audit or other business
+ * @param accounts what each referral says happened. It may name a suspect or an informant, so it is
+ *     never copied into the message
  */
 public record AgencyRequestPage(
     String caseTitle,
@@ -62,7 +70,10 @@ public record AgencyRequestPage(
     List<Question> questions,
     boolean mailServer,
     boolean needsReason,
-    String addressWarning) {
+    String addressWarning,
+    List<String> warnings,
+    boolean aboutIncident,
+    List<AnswerLine> accounts) {
 
   static AgencyRequestPage of(
       CaseView view,
@@ -103,7 +114,21 @@ public record AgencyRequestPage(
             .toList(),
         mailServer,
         !FieldError.messageFor(CommandOptionFields.OVERRIDE_REASON.name(), errors).isEmpty(),
-        addressWarning(view));
+        addressWarning(view),
+        NhsNumber.warnings(view.assessment().facts()),
+        !target.review().type().isMatter(),
+        accounts(view, target.review()));
+  }
+
+  private static List<AnswerLine> accounts(CaseView view, ReviewStatus review) {
+    return view.referrals().all().stream()
+        .filter(referral -> !review.type().isMatter())
+        .flatMap(
+            referral ->
+                Incident.account(view, review, referral)
+                    .map(account -> new AnswerLine(referral.title(), account.text()))
+                    .stream())
+        .toList();
   }
 
   private static String addressWarning(CaseView view) {

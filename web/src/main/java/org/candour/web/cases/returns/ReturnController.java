@@ -30,6 +30,7 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.cases.family.PeopleConcerned;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -301,6 +302,7 @@ public class ReturnController extends AbstractTaskController {
    */
   public record NilReturnPage(
       String subject,
+      List<PeopleConcerned.Person> family,
       String agency,
       List<Question.Pick> options,
       boolean hasDraft,
@@ -311,6 +313,9 @@ public class ReturnController extends AbstractTaskController {
         ReturnView view, Option option, List<FileView> files, UnsentDrafts unsent) {
       return new NilReturnPage(
           view.inCase().family().describeSubjects(),
+          PeopleConcerned.of(view.inCase()).everyone().stream()
+              .filter(person -> !person.member().subject())
+              .toList(),
           view.agencyName(),
           view.agencyReturn().nilResponses().stream()
               .map(nil -> new Question.Pick(nil.id(), nil.label(), nil.equals(option)))

@@ -44,6 +44,7 @@ public record ReturnRow(
       boolean canAsk,
       List<Link> chase,
       String addContact,
+      String letter,
       String upload,
       String record,
       String change,

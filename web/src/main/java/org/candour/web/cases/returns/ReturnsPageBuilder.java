@@ -356,6 +356,7 @@ public record ReturnsPageBuilder(
           "",
           "",
           "",
+          "",
           closure
               .filter(entry -> view.caller().canChangeCases())
               .map(entry -> caseUrl() + "/history/" + entry.sequence() + "/correct?field=withdrawn")
@@ -371,6 +372,7 @@ public record ReturnsPageBuilder(
             .map(this::chaseLinks)
             .orElse(List.of()),
         needsContact ? address + "/change?do=contact" : "",
+        of.takesQuestions() ? ReturnUrls.letter(view, of) : "",
         uploads ? ReturnUrls.upload(view, of) : "",
         uploads ? "" : ReturnUrls.record(view, of),
         address + "/change",

@@ -7,12 +7,18 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.participants.RequestMessage;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
+import org.candour.engine.validation.Journal;
 import org.candour.web.common.form.FormData;
 
-/** Starts a request for returns with the terms and period that the review's decision recorded. */
+/**
+ * Starts a request for returns with the terms and period that the review's decision recorded, or
+ * with the message that its agencies already have.
+ */
 final class TermsOfReview {
   private TermsOfReview() {}
 
@@ -34,9 +40,20 @@ final class TermsOfReview {
         data = data.with(AgencyEvent.AgenciesAsked.PERIOD_TO, day.get());
       }
     }
-    return terms.isEmpty()
-        ? data
-        : data.with(AgencyEvent.AgenciesAsked.WORDS, String.join("\n\n", terms));
+    String message = sharedMessage(view, target).orElse(String.join("\n\n", terms));
+    return message.isEmpty() ? data : data.with(AgencyEvent.AgenciesAsked.WORDS, message);
+  }
+
+  /** A message that only some agencies have may not be meant for another. */
+  private static Optional<String> sharedMessage(CaseView view, RequestTarget target) {
+    ReviewStepKey returns = new ReviewStepKey(target.review().review(), target.stepId());
+    Journal journal = Journal.of(view.history());
+    List<Optional<String>> messages =
+        target.asked().stream()
+            .map(agency -> RequestMessage.of(returns, agency, journal).words())
+            .distinct()
+            .toList();
+    return messages.size() == 1 ? messages.get(0) : Optional.empty();
   }
 
   private static List<ReviewAnswer> decided(CaseView view, RequestTarget target) {

@@ -39,7 +39,7 @@ class ReplacedReturnsTest {
             .build(
                 Optional.empty(),
                 List.of(),
-                new CaseQuestions(view, List.of(), false, Map.of()),
+                new CaseQuestions(view, List.of(), false, Map.of(), List.of()),
                 Optional.empty(),
                 1);
 
@@ -151,7 +151,7 @@ class ReplacedReturnsTest {
         .build(
             Optional.empty(),
             List.of(),
-            new CaseQuestions(fixture.view(), List.of(), false, Map.of()),
+            new CaseQuestions(fixture.view(), List.of(), false, Map.of(), List.of()),
             Optional.empty(),
             1);
   }
@@ -196,7 +196,7 @@ class ReplacedReturnsTest {
         .build(
             Optional.empty(),
             List.of(),
-            new CaseQuestions(view, List.of(), false, Map.of()),
+            new CaseQuestions(view, List.of(), false, Map.of(), List.of()),
             Optional.empty(),
             1);
   }

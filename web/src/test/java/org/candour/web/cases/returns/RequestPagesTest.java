@@ -10,19 +10,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.cases.returns.Respondents;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnViewFixture;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.people.organisations.DirectoryView;
 import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -30,13 +38,17 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Directory;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
+import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.family.PeopleConcerned;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.savedforms.UnsentDrafts;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("sampled")
@@ -129,7 +141,7 @@ class RequestPagesTest {
             .build(
                 Optional.empty(),
                 List.of(),
-                new CaseQuestions(view, List.of(), false, Map.of()),
+                new CaseQuestions(view, List.of(), false, Map.of(), List.of()),
                 Optional.empty(),
                 1);
     assertThat(page.groups())
@@ -148,7 +160,7 @@ class RequestPagesTest {
             .build(
                 Optional.empty(),
                 List.of(),
-                new CaseQuestions(view, List.of(), false, Map.of()),
+                new CaseQuestions(view, List.of(), false, Map.of(), List.of()),
                 Optional.empty(),
                 1);
     assertThat(rendered("returns/returns.vm", page))
@@ -291,6 +303,101 @@ class RequestPagesTest {
     assertThat(requestForm(view)).doesNotContain("name=\"why\"");
   }
 
+  @Test
+  void show_the_referral_beside_the_message_without_copying_it_in() {
+    CaseView view = CasePageFixture.rapidReview().advance().view();
+
+    assertThat(requestForm(view))
+        .containsSubsequence(
+            "What should agencies know about what happened?",
+            "</textarea>",
+            "not sent with the request",
+            "Invented &lt;b&gt;words");
+    assertThat(TermsOfReview.addTo(FormData.empty(), view, target(view)).text("words")).isEmpty();
+  }
+
+  @Test
+  void start_a_later_request_with_the_message_only_if_every_agency_has_it() {
+    CasePageFixture fixture = CasePageFixture.rapidReview().advance();
+    RequestTarget target = target(fixture.view());
+    Function<Set<String>, String> afterTelling =
+        agencies -> {
+          CaseView view =
+              fixture
+                  .with(
+                      new AgencyEvent.AgenciesAsked(
+                          "review-1",
+                          target.stepId(),
+                          agencies,
+                          Optional.empty(),
+                          false,
+                          Map.of("words", new Value.Text("A fall."))))
+                  .view();
+          return TermsOfReview.addTo(FormData.empty(), view, target(view)).text("words");
+        };
+
+    assertThat(afterTelling.apply(Set.of(target.asked().iterator().next()))).isEmpty();
+    assertThat(afterTelling.apply(target.asked())).isEqualTo("A fall.");
+  }
+
+  @Test
+  void warn_of_a_mistyped_nhs_number_which_was_accepted() {
+    Function<String, CaseView> referred =
+        number ->
+            CasePageFixture.rapidReview()
+                .referredWith(Map.of("nhs-number", new Value.Text(number)))
+                .advance()
+                .view();
+    CaseView mistyped = referred.apply("943 476 5918");
+
+    assertThat(requestForm(mistyped)).contains("its check digit is wrong");
+    assertThat(rendered("cases/known.vm", KnownFactsPage.of(mistyped)))
+        .contains("its check digit is wrong");
+    assertThat(mistyped.referralWarnings(target(mistyped).review()))
+        .anyMatch(text -> text.contains("check digit"));
+    assertThat(requestForm(referred.apply("943 476 5919"))).doesNotContain("mistyped");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Mill School, org-1", "'', schools", "Not Listed Academy, schools"})
+  void tick_the_referring_organisation_and_its_category_only_if_none_is_listed(
+      String named, String ticked) {
+    CaseView view = CasePageFixture.rapidReview().view();
+    String category = target(view).review().agency();
+    List<JournalEntry> history =
+        view.history().stream()
+            .map(
+                entry ->
+                    entry.event() instanceof ReviewEvent.ReviewOpened opened
+                        ? entry.withEvent(
+                            opened.withAnswers(
+                                Map.of(Referrer.ORGANISATION, new Value.Text(named))))
+                        : entry)
+            .toList();
+    Organisation school =
+        new Organisation(
+            "org-1", category, "Mill School", "", Optional.empty(), Optional.empty(), false);
+    var directory =
+        new DirectoryView(view.caller(), new Directory(List.of(school), List.of()), Map.of());
+
+    List<AgencyOption.Group> groups =
+        new AgencyOptionsBuilder(
+                RecordCopy.with(view, "history", history),
+                target(view),
+                directory,
+                List.of(),
+                FormData.empty())
+            .build();
+
+    assertThat(
+            groups.stream()
+                .flatMap(
+                    group -> Stream.concat(group.agency().stream(), group.organisations().stream()))
+                .filter(AgencyOption::selected)
+                .map(AgencyOption::value))
+        .containsExactly(ticked.replace("schools", category));
+  }
+
   private static CasePageFixture withMother(boolean inDanger) {
     return CasePageFixture.rapidReview()
         .advance()
@@ -316,6 +423,19 @@ class RequestPagesTest {
     PersonId contact = fixture.contactFor(target(fixture.view()).outstanding().iterator().next());
     fixture.declare(contact);
     return PeopleConcerned.of(fixture.seenBy(contact)).adults().get(0);
+  }
+
+  @Test
+  void name_the_family_as_well_as_the_subject_before_a_nil_return() {
+    CaseView view = withMother(false).view();
+    ReturnView request =
+        ReturnViewFixture.of(view, ReturnViewFixture.agencyStep(view).orElseThrow(), "education");
+    var page =
+        ReturnController.NilReturnPage.of(
+            request, new Option("nil", "Nil"), List.of(), UnsentDrafts.NONE);
+
+    assertThat(rendered("returns/nil.vm", page))
+        .containsSubsequence("</strong>, and about the family below.", "Ann Reed");
   }
 
   @Test

@@ -32,7 +32,7 @@ class ReturnWarningTest {
                     Optional.of("return"),
                     Map.of("records-secured", new Value.YesNo(secured))))
             .view();
-    CaseQuestions questions = new CaseQuestions(view, List.of(), false, Map.of());
+    CaseQuestions questions = new CaseQuestions(view, List.of(), false, Map.of(), List.of());
     return new ReturnsPageBuilder(view, Map.of(), Map.of(), true)
         .build(Optional.empty(), List.of(), questions, Optional.empty(), 1)
         .groups()
