@@ -3836,6 +3836,8 @@ components:
         phase: { description: "What the review has become, such as a practice review that is being drafted. Without a phase in the policy, it is the name that the outcome gave the review." }
     ProgressStage:
       x-record: org.candour.api.cases.ProgressResponse$StageResponse
+      properties:
+        workNotDone: { description: "Whether a decision skipped one of its steps without a reason, whatever its state." }
     ProgressOutcome:
       x-record: org.candour.api.cases.ProgressResponse$DecisionResponse
       description: The decision on what follows the referral.
@@ -3879,6 +3881,9 @@ components:
         kind: { type: string, enum: [obligation, decision, endorsement] }
         noLongerNeeded:
           description: "Whether a decision overtook the step. Its state is then `not-asked`, but it can still be recorded."
+        skipped:
+          allOf: [{ $ref: "#/components/schemas/SkippedStep" }]
+          description: Present if a decision closed the step before it was done, and recorded that.
         doneOutside: { description: Whether it was done before the review was added to the service. }
         undated: { description: "Whether it was ticked off without a date. It then has no `met`." }
         place: { description: The sequence number of the entry that completed the step. }
@@ -3888,12 +3893,22 @@ components:
           description: "Why the step counts as answered although no answer was given in time."
         byAgency:
           description: "Each agency's answer, if every involved agency owes one. Empty if withheld from the caller."
+    SkippedStep:
+      x-record: org.candour.api.cases.StepResponse$SkippedResponse
+      properties:
+        notNeeded: { description: "Whether the decision says why the step was not needed. If false, the step was not done, which is a departure from procedure in a review." }
+        reason: { description: "Why it was not needed, if the caller may read the decision's answers." }
     StepOutcome:
       x-record: org.candour.api.cases.StepResponse$OutcomeResponse
     Offer:
       x-record: org.candour.api.cases.OfferResponse
       properties:
         open: { description: Whether the action is currently allowed. }
+        skips: { description: "For a decision, the steps that it would close before they are done." }
+    OfferSkip:
+      x-record: org.candour.api.cases.OfferResponse$SkipResponse
+      properties:
+        answer: { description: "The id under which to say why the step was not needed, as text in the decision's `answers`. It is optional, and `correct` can supply it later." }
     OfferChoice:
       x-record: org.candour.api.cases.OfferResponse$ChoiceResponse
     Ask:

@@ -4103,7 +4103,8 @@ $defs:
               needed until:
                 title: No longer needed after which decision?
                 x-names: [steps]
-                description: The decision that overtakes this duty. Once it is made, the duty closes as no longer needed.
+                description: The decision that overtakes this duty. Once it is made, the duty closes. If it was not done, the decision
+                  says why it was not needed, or the board is told.
                 $ref: '#/$defs/text'
                 examples: [decision]
               done on:

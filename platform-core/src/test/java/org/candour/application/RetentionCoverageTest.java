@@ -73,7 +73,7 @@ class RetentionCoverageTest {
       action actions agencies agency answer appointment body caseId concept declarations
       drawn duty field hash instead item items kinds meeting member numbers option organisation outcome
       places populationHash promise questions reading recommendation reference release restore review reviews role
-      rule seat section sections server step subject supersededBy task text to type webhook
+      rule seat section sections server skipped step subject supersededBy task text to type webhook
       decidedAs from joint""";
 
   /**

@@ -29,7 +29,8 @@ public record ProgressResponse(
     Optional<String> phase) {
 
   /** A stage, with the ids of its steps. */
-  public record StageResponse(String name, ReviewStage.State state, List<String> steps) {}
+  public record StageResponse(
+      String name, ReviewStage.State state, List<String> steps, boolean workNotDone) {}
 
   /**
    * The outcome of a review.
@@ -73,7 +74,10 @@ public record ProgressResponse(
 
   private static StageResponse stage(ReviewStage stage) {
     return new StageResponse(
-        stage.name(), stage.state(), stage.steps().stream().map(s -> s.step().id()).toList());
+        stage.name(),
+        stage.state(),
+        stage.steps().stream().map(s -> s.step().id()).toList(),
+        stage.hasWorkNotDone());
   }
 
   private static DecisionResponse outcome(ReviewOutcome outcome) {

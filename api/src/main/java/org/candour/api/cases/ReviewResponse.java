@@ -12,6 +12,7 @@ import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SkippedWork;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
@@ -90,6 +91,7 @@ public record ReviewResponse(
 
   public static ReviewResponse of(ReviewStatus review, CaseView view) {
     boolean reads = view.reads(review.review()) && view.toDeclare().isEmpty();
+    SkippedWork skipped = view.skippedWork(review);
     return new ReviewResponse(
         review.review(),
         new TypeResponse(
@@ -99,8 +101,10 @@ public record ReviewResponse(
         review.opened(),
         review.agency(),
         review.tests().stream().map(TestResponse::of).toList(),
-        review.steps().stream().map(StepResponse::of).toList(),
-        review.offers().stream().map(OfferResponse::of).toList(),
+        review.steps().stream()
+            .map(step -> StepResponse.of(step, skipped.reasonFor(step)))
+            .toList(),
+        review.offers().stream().map(offer -> OfferResponse.of(offer, skipped)).toList(),
         review.ended().map(ClosedResponse::of),
         ReasonResponse.all(review.prohibited()),
         view.referralWarnings(review),

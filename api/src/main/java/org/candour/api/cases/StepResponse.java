@@ -34,6 +34,7 @@ public record StepResponse(
     DueResponse.Owes owner,
     StepStatus.State state,
     boolean noLongerNeeded,
+    Optional<SkippedResponse> skipped,
     boolean doneOutside,
     boolean undated,
     List<ReasonResponse> waitsFor,
@@ -50,10 +51,17 @@ public record StepResponse(
   public record EarlierNotice(
       List<String> subjects, Optional<EventTime> met, List<DueResponse> due) {}
 
+  /** How a decision closed a step that had not been done. */
+  public record SkippedResponse(boolean notNeeded, Optional<String> reason) {}
+
   /** The ID and label of an option, outcome or answer. */
   public record OutcomeResponse(String id, String label) {}
 
   public static StepResponse of(StepStatus status) {
+    return of(status, Optional.empty());
+  }
+
+  static StepResponse of(StepStatus status, Optional<String> whyNotNeeded) {
     Step step = status.step();
     Owner owner = status.original().step().owner();
     return new StepResponse(
@@ -67,6 +75,7 @@ public record StepResponse(
         new DueResponse.Owes(owner.code(), owner.name()),
         status.state(),
         status.overtaken(),
+        status.skip().map(skip -> new SkippedResponse(skip.hasReason(), whyNotNeeded)),
         status.doneOutside(),
         status.undated(),
         ReasonResponse.all(status.waitsFor()),

@@ -10,13 +10,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Map;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.config.BundledFrameworks;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.junit.jupiter.api.DisplayName;
@@ -28,6 +32,27 @@ class CaseCommandParserTest {
 
   private static JsonRequest form(String json) throws IOException {
     return JsonRequest.of((ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
+  }
+
+  @Test
+  void takes_the_reason_for_skipped_work_with_a_decision() throws IOException {
+    String key =
+        any.caseTypes().stream()
+            .flatMap(type -> SkipReason.of(type).stream())
+            .findFirst()
+            .orElseThrow()
+            .key();
+    String decide =
+        "{'do': 'decide', 'review': 'r1', 'step': 'p', 'option': 'o', 'answers': {'%s': 'Known.'}}";
+    JsonRequest json = form(decide.formatted(key));
+    JsonRequest unknown = form(decide.formatted(SkipReason.keyOf("nothing")));
+
+    assertEquals(
+        new DecisionCommand.Decide("r1", "p", "o", Map.of(key, new Value.Text("Known."))),
+        CaseCommandParser.read(json, any));
+    json.validate();
+    CaseCommandParser.read(unknown, any);
+    assertThrows(InvalidRequestException.class, unknown::validate);
   }
 
   @Test

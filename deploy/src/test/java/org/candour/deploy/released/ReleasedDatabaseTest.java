@@ -62,13 +62,15 @@ class ReleasedDatabaseTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JANUARY_4", "JANUARY_5"})
-  void opens_with_its_cases_files_and_signed_heads(Release release) throws Exception {
+  void opens_with_its_cases_deadlines_figures_files_and_signed_heads(Release release)
+      throws Exception {
     JsonNode expected = release.readJson("expected.json");
     try (InstallationFixture installation =
         InstallationFixture.on(release.loadDatabase().migrate())) {
       Release.assertVerifies(installation.database(), release.heads());
 
       Store store = installation.store();
+      new ReleasedFigures(release).assertUnchangedIn(store);
       ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
       FileStorageConfig storage =
           FileStorageConfig.of(FileKeys.read(release.folder().resolve("files.key")));

@@ -20,6 +20,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.NationalDeadline;
@@ -36,6 +37,7 @@ final class TalliedExceptions {
   private final Set<Return> askedInTime = new HashSet<>();
   private final Map<Return, Instant> owed = new HashMap<>();
   private final Set<Return> late = new HashSet<>();
+  private final Map<ReviewStepKey, Long> notDone = new HashMap<>();
   private final List<CaseState> states = new ArrayList<>();
   private Optional<LocalDate> earliestNationalDate = Optional.empty();
   private boolean sawNationalLimitPass;
@@ -43,6 +45,7 @@ final class TalliedExceptions {
   /** Call it after each act. */
   void watch(CaseState state) {
     states.add(state);
+    watchWorkNotDone(state);
     earliestNationalDate =
         Stream.concat(
                 earliestNationalDate.stream(),
@@ -86,6 +89,26 @@ final class TalliedExceptions {
                         && (due.wasLate() || due.state() == StepDeadline.State.OVERDUE));
   }
 
+  /** Notes the decision after which each step first read "Not done". */
+  private void watchWorkNotDone(CaseState state) {
+    for (ReviewStatus review : state.assessment().reviews()) {
+      review.steps().stream()
+          .filter(step -> step.notDone() && review.type().hasExceptions())
+          .forEach(
+              step ->
+                  notDone.putIfAbsent(
+                      new ReviewStepKey(review.review(), step.step().id()),
+                      step.skip().orElseThrow().decision()));
+    }
+  }
+
+  /** Watching cannot tell whether work that was recorded afterwards had been done in time. */
+  private boolean wasAnyRecordedLater(CaseState state) {
+    return notDone.keySet().stream()
+        .flatMap(key -> state.assessment().step(key.review(), key.step()).stream())
+        .anyMatch(step -> step.met().isPresent());
+  }
+
   /** Returns the states since the last call, after the last of those before. */
   List<CaseState> takeStates() {
     List<CaseState> taken = List.copyOf(states);
@@ -101,6 +124,9 @@ final class TalliedExceptions {
     if (acts.stream()
         .noneMatch(act -> act.isOutside() || act.event() instanceof CorrectionEvent.Corrected)) {
       counts.put(Set.of(Detail.RETURN_LATE, Detail.RETURN_NOT_SENT), (long) late.size());
+      if (!wasAnyRecordedLater(state)) {
+        counts.put(Set.of(Detail.WORK_NOT_DONE), notDone.values().stream().distinct().count());
+      }
     }
     if (!sawNationalLimitPass) {
       counts.put(Set.of(Detail.NATIONAL_LIMIT_MISSED), 0L);

@@ -39,6 +39,7 @@ import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewChain;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SkippedWork;
 import org.candour.engine.challenges.PanelView;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.contacts.FamilyView;
@@ -416,6 +417,10 @@ public record CaseView(
         && offer.open()
         && isTheirs(review, offer)
         && !caller.closed();
+  }
+
+  public SkippedWork skippedWork(ReviewStatus review) {
+    return new SkippedWork(review, Journal.of(history), assessment.facts().meanings());
   }
 
   /** Returns a formatter for the case's entries that shows people by name. */

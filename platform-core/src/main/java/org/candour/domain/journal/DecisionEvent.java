@@ -15,6 +15,11 @@ public sealed interface DecisionEvent extends StepEvent {
   /** The answer key for the reasons of those who voted against a decision at a meeting. */
   String DISSENT = "dissent-reasons";
 
+  /** Returns the ids of the steps that it closed before they were done. The engine adds them. */
+  default List<String> skipped() {
+    return List.of();
+  }
+
   /**
    * A decision was made.
    *
@@ -30,11 +35,13 @@ public sealed interface DecisionEvent extends StepEvent {
       Map<String, Value> answers,
       Optional<Sitting> sitting,
       Optional<Long> adopts,
-      List<Attendee> agreedBy)
+      List<Attendee> agreedBy,
+      List<String> skipped)
       implements DecisionEvent {
     public DecisionMade {
       answers = Map.copyOf(answers);
       agreedBy = agreedBy == null ? List.of() : List.copyOf(agreedBy);
+      skipped = skipped == null ? List.of() : List.copyOf(skipped);
     }
 
     /** Creates a decision as it is proposed. The engine adds any members who agreed to it. */
@@ -45,11 +52,15 @@ public sealed interface DecisionEvent extends StepEvent {
         Map<String, Value> answers,
         Optional<Sitting> sitting,
         Optional<Long> adopts) {
-      this(review, step, option, answers, sitting, adopts, List.of());
+      this(review, step, option, answers, sitting, adopts, List.of(), List.of());
     }
 
     public DecisionMade withMembers(List<Attendee> members) {
-      return new DecisionMade(review, step, option, answers, sitting, adopts, members);
+      return new DecisionMade(review, step, option, answers, sitting, adopts, members, skipped);
+    }
+
+    public DecisionMade skipping(List<String> steps) {
+      return new DecisionMade(review, step, option, answers, sitting, adopts, agreedBy, steps);
     }
 
     @Override
@@ -141,10 +152,27 @@ public sealed interface DecisionEvent extends StepEvent {
       String option,
       Map<String, Value> answers,
       Optional<Sitting> sitting,
-      Optional<Long> adopts)
+      Optional<Long> adopts,
+      List<String> skipped)
       implements DecisionEvent {
     public DisagreementSettled {
       answers = Map.copyOf(answers);
+      skipped = skipped == null ? List.of() : List.copyOf(skipped);
+    }
+
+    /** Creates a settlement as it is proposed. */
+    public DisagreementSettled(
+        String review,
+        String step,
+        String option,
+        Map<String, Value> answers,
+        Optional<Sitting> sitting,
+        Optional<Long> adopts) {
+      this(review, step, option, answers, sitting, adopts, List.of());
+    }
+
+    public DisagreementSettled skipping(List<String> steps) {
+      return new DisagreementSettled(review, step, option, answers, sitting, adopts, steps);
     }
 
     @Override

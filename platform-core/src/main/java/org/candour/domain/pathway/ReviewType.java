@@ -137,6 +137,11 @@ public record ReviewType(
     return id.equals(OF_CASE);
   }
 
+  /** Whether the board is told of its exceptions. Matters and other areas' reviews have none. */
+  public boolean hasExceptions() {
+    return !isMatter() && !concept.equals(LED_ELSEWHERE);
+  }
+
   /**
    * Returns whether the step asks each agency for a return: what it knows about the case. A task
    * that only follows up a decision, such as briefing staff, does not.

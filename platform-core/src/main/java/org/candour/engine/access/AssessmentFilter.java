@@ -218,9 +218,10 @@ record AssessmentFilter(
     if (whole.owedAfterDecision() && shown.state() == State.OPEN) {
       return shown.asOwedAfterDecision();
     }
-    return whole.overtaken() && shown.state() == State.NOT_ASKED
-        ? shown.asOvertaken(NOT_NEEDED)
-        : shown;
+    if (shown.state() != State.NOT_ASKED) {
+      return shown;
+    }
+    return (whole.overtaken() ? shown.asOvertaken(NOT_NEEDED) : shown).withSkip(whole.skip());
   }
 
   /** Other offers carry refusals that quote the criteria or the steps before. */

@@ -124,7 +124,7 @@ public record OutsideSendBack(ReviewStatus before, KnownEntry entry) {
                     step.due().stream().filter(ofLapsed.negate()))
                 .toList());
     if (step.overtaken() || lapsed.containsAll(step.awaited())) {
-      return dated.with(was.readiness());
+      return dated.with(was.readiness()).withSkip(step.overtaken() ? step.skip() : was.skip());
     }
     return dated.closedFor(
         Stream.concat(lapsed.stream(), step.closed().stream()).collect(Collectors.toSet()));

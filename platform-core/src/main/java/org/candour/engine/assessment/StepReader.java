@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
@@ -19,6 +20,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Reason;
@@ -428,14 +430,35 @@ public final class StepReader {
     if (status.isDone() || overtakingDecision(step).isEmpty()) {
       return status;
     }
+    Optional<StepStatus.Skip> skip = skipOf(step);
     Reason reason =
         Reason.of(
             step.rule(),
             "step",
-            "“" + step.taskName() + "” is no longer needed because the decision has been made.");
-    return status.state() == State.OPEN
-        ? status.asOvertaken(reason)
-        : StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(reason));
+            skip.filter(skipped -> !skipped.hasReason()).isPresent()
+                ? "“" + new SkipReason(step).work() + "” was not done before the decision was made."
+                : "“"
+                    + step.taskName()
+                    + "” is no longer needed because the decision has been made.");
+    StepStatus ended =
+        status.state() == State.OPEN
+            ? status.asOvertaken(reason)
+            : StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(reason));
+    return ended.withSkip(skip);
+  }
+
+  private Optional<StepStatus.Skip> skipOf(Step step) {
+    return overtakingDecision(step)
+        .flatMap(StepStatus::sequence)
+        .flatMap(index.journal()::find)
+        .filter(
+            known ->
+                known.event() instanceof DecisionEvent made && made.skipped().contains(step.id()))
+        .map(
+            known ->
+                new StepStatus.Skip(
+                    known.sequence(),
+                    known.event().answers().containsKey(SkipReason.keyOf(step.id()))));
   }
 
   /** Booking a meeting, or sending its papers, has no purpose once its decision is made. */

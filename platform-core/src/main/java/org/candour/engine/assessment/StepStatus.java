@@ -34,10 +34,28 @@ public record StepStatus(
    * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
    * @param overtaken whether a decision was made without it. Its state is then {@code NOT_ASKED},
    *     though it may still be recorded, or {@code OPEN} if agencies still owe returns
+   * @param skip present if the decision that closed it recorded it as {@link SkippedWork}
    */
-  public record Readiness(State state, List<Reason> waitsFor, boolean overtaken) {
+  public record Readiness(
+      State state, List<Reason> waitsFor, boolean overtaken, Optional<Skip> skip) {
     public Readiness {
       waitsFor = LazyList.orCopy(waitsFor);
+    }
+
+    public Readiness(State state, List<Reason> waitsFor, boolean overtaken) {
+      this(state, waitsFor, overtaken, Optional.empty());
+    }
+  }
+
+  /**
+   * How a decision skipped a step.
+   *
+   * @param decision the sequence number of its entry
+   * @param hasReason whether it says why the step was not needed, even if that has been erased
+   */
+  public record Skip(long decision, boolean hasReason) {
+    public String label() {
+      return hasReason ? "Not needed" : "Not done";
     }
   }
 
@@ -156,6 +174,19 @@ public record StepStatus(
   /** Returns whether a decision closed it as no longer needed. */
   public boolean overtaken() {
     return readiness.overtaken() && state() == State.NOT_ASKED;
+  }
+
+  public Optional<Skip> skip() {
+    return readiness.skip();
+  }
+
+  /** Returns whether a decision skipped it without giving a reason. */
+  public boolean notDone() {
+    return skip().filter(skip -> !skip.hasReason()).isPresent();
+  }
+
+  public StepStatus withSkip(Optional<Skip> skip) {
+    return with(new Readiness(state(), waitsFor(), readiness.overtaken(), skip));
   }
 
   /** Returns whether returns are still owed although the review has gone on without them. */

@@ -92,7 +92,8 @@ public record CaseProposalValidator(
               .entry(
                   caseFile.subject(),
                   current.journal(),
-                  DecisionValidator.withMembers(event, context),
+                  SkippedWorkValidator.withSkipped(
+                      DecisionValidator.withMembers(event, context), context),
                   result);
       entries.add(entry);
       current = current.plus(entry);

@@ -18,6 +18,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -143,8 +144,13 @@ final class CorrectionValidator {
     if (corrected.field().equals(Corrected.WITHDRAWN)) {
       return;
     }
+    Optional<SkipReason> skip = SkippedWorkValidator.corrected(event, corrected.field(), context);
     if (corrected.field().equals(Corrected.HAPPENED)) {
       validateEventTime(corrected.answers(), context, result);
+    } else if (skip.isPresent()) {
+      result.addViolation(
+          SkippedWorkValidator.validate(
+              skip.get(), corrected.answers().getOrDefault(corrected.field(), new Value.Nil())));
     } else if (questions(event, context).stream()
         .anyMatch(
             a ->

@@ -92,7 +92,8 @@ final class DecisionValidator {
     ReferralValidator.AnswerSetValidator.validateDecision(
         step,
         decisionMade.option(),
-        DissentValidator.validate(decisionMade, result),
+        SkippedWorkValidator.validate(
+            decisionMade, DissentValidator.validate(decisionMade, result), context, result),
         context,
         result);
     decisionMade

@@ -33,7 +33,7 @@ final class DisagreementValidator {
             status -> {
               raised(status, context, result);
               DissentValidator.validateProposal(
-                  disagreementRaised, (Step.Decision) status.step(), result);
+                  disagreementRaised, (Step.Decision) status.step(), context, result);
             });
   }
 
@@ -169,7 +169,7 @@ final class DisagreementValidator {
         .ifPresent(
             status -> {
               DissentValidator.validateProposal(
-                  disagreementEscalated, (Step.Decision) status.step(), result);
+                  disagreementEscalated, (Step.Decision) status.step(), context, result);
               status
                   .escalation()
                   .filter(position -> status.state() == State.WITH_LADDER)

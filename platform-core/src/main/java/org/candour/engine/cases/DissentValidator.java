@@ -36,7 +36,8 @@ final class DissentValidator {
   }
 
   /** A proposal decides nothing, so it may be incomplete, but what it says must be valid. */
-  static void validateProposal(JournalEvent event, Step.Decision step, ValidationResult result) {
+  static void validateProposal(
+      DecisionEvent event, Step.Decision step, CaseContext context, ValidationResult result) {
     Disagreement disagreement = Disagreement.in(event).orElseThrow();
     if (!disagreement.hasProposal()) {
       return;
@@ -46,7 +47,9 @@ final class DissentValidator {
       result.addViolation(
           Reason.input("option", "Select one of the outcomes of “" + step.name() + "”."));
     }
-    Map<String, Value> answers = new TreeMap<>(disagreement.proposedAnswers());
+    Map<String, Value> answers =
+        new TreeMap<>(
+            SkippedWorkValidator.validate(event, disagreement.proposedAnswers(), context, result));
     answers.remove(ReferralValidator.WHY);
     answers.forEach((id, value) -> result.addViolation(checkProposed(step, id, value)));
   }

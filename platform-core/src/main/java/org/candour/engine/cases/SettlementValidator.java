@@ -43,7 +43,12 @@ record SettlementValidator(
     DecisionValidator.validateOption(
         settlement.review(), settlement.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validateDecision(
-        step, settlement.option(), DissentValidator.validate(settlement, result), context, result);
+        step,
+        settlement.option(),
+        SkippedWorkValidator.validate(
+            settlement, DissentValidator.validate(settlement, result), context, result),
+        context,
+        result);
     settlement
         .adopts()
         .ifPresent(

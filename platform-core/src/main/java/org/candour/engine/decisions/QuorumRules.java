@@ -1,9 +1,12 @@
 package org.candour.engine.decisions;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.SeatOccupancy;
 import org.candour.domain.rule.Enforcement;
@@ -36,6 +39,16 @@ public record QuorumRules(Constitution constitution) {
             constitution.quorumRule().map(rule -> nobody ? rule.at(Enforcement.REFUSE) : rule),
             Optional.of("attendance"));
     return new QuorumResult(verdict, reason);
+  }
+
+  /** Returns who is missing from a recommended quorum that has not been adopted. */
+  public List<String> absentPartners(Sitting sitting) {
+    return constitution.quorum() instanceof QuorumNotSet unset && !unset.adopted()
+        ? unset.evaluate(sitting.present()).needs().stream()
+            .filter(need -> need.representative() && !need.met())
+            .map(QuorumRequirement::label)
+            .toList()
+        : List.of();
   }
 
   private boolean noMemberPresent(Sitting sitting) {

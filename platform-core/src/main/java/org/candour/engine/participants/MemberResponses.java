@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent.MemberAgreed;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.StepEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
@@ -119,13 +121,36 @@ public record MemberResponses(
   public static List<JournalEvent> completedBy(
       MemberAgreed agreed, PersonId member, CaseFile caseFile, Assessment assessment) {
     Map<String, MemberAgreed> byOutcome = new LinkedHashMap<>(Map.of(agreed.to(), agreed));
-    of(caseFile, assessment, agreed).filter(responses -> isResponse(agreed)).stream()
-        .flatMap(responses -> responses.latest().entrySet().stream())
-        .filter(response -> !response.getKey().equals(member))
-        .map(Map.Entry::getValue)
+    List<MemberAgreed> others =
+        of(caseFile, assessment, agreed).filter(responses -> isResponse(agreed)).stream()
+            .flatMap(responses -> responses.latest().entrySet().stream())
+            .filter(response -> !response.getKey().equals(member))
+            .map(Map.Entry::getValue)
+            .toList();
+    others.stream()
         .filter(other -> !other.to().equals(agreed.to()))
         .forEach(other -> byOutcome.put(other.to(), other));
-    return byOutcome.values().stream().flatMap(choice -> choice.agreedEvent().stream()).toList();
+    return byOutcome.values().stream()
+        .flatMap(
+            choice ->
+                choice
+                    .agreedEvent()
+                    .map(act -> act.withAnswers(answersOf(choice, others)))
+                    .stream())
+        .toList();
+  }
+
+  /** A reason for skipping work counts whichever of the members in favour gave it. */
+  private static Map<String, Value> answersOf(MemberAgreed choice, List<MemberAgreed> others) {
+    Map<String, Value> answers = new HashMap<>();
+    others.stream()
+        .filter(other -> other.to().equals(choice.to()))
+        .flatMap(other -> other.answers().entrySet().stream())
+        .filter(answer -> SkipReason.stepOf(answer.getKey()).isPresent())
+        .filter(answer -> answer.getValue() instanceof Value.Text)
+        .forEach(answer -> answers.put(answer.getKey(), answer.getValue()));
+    answers.putAll(choice.answers());
+    return answers;
   }
 
   public Set<PersonId> inFavourOf(String outcome) {

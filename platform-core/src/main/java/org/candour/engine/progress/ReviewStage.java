@@ -31,6 +31,11 @@ public record ReviewStage(String name, State state, List<StepStatus> steps) {
     return false;
   }
 
+  /** Whether a decision skipped any of its steps without giving a reason. */
+  public boolean hasWorkNotDone() {
+    return steps.stream().anyMatch(StepStatus::notDone);
+  }
+
   /** The state of a stage. At most one stage of a review is current. */
   public enum State {
     COMPLETED,

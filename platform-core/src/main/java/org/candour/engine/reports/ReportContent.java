@@ -55,8 +55,9 @@ public record ReportContent(
   }
 
   /**
-   * Returns the questions that the policy leaves to this section, unless an integration answered
-   * them at their step. Neither the section's text nor an answer to another question answers them.
+   * Returns the questions that the policy leaves to this section, unless they were answered at
+   * their step, which then starts the section's text. Neither the section's text nor an answer to
+   * another question answers them.
    */
   public List<PathwayQuestion> questions(ReportTemplate.Section section) {
     List<PathwayQuestion> left =
@@ -134,14 +135,15 @@ public record ReportContent(
         .filter(PathwayQuestion::isAnsweredInReport)
         .filter(
             question ->
-                answers
-                    .of(step)
-                    .noneMatch(
-                        given ->
-                            given.field().equals(question.field())
-                                || question
-                                    .unlessAnswered()
-                                    .equals(Optional.of(given.field().id()))))
+                status.hasAnswer(question.field().id())
+                    || answers
+                        .of(step)
+                        .noneMatch(
+                            given ->
+                                given.field().equals(question.field())
+                                    || question
+                                        .unlessAnswered()
+                                        .equals(Optional.of(given.field().id()))))
         .filter(question -> question.concerns(step.asMade().outcome().orElse(""), answers.facts()))
         .filter(
             question ->

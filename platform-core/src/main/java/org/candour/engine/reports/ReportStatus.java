@@ -189,6 +189,11 @@ public record ReportStatus(
         .map(Value::open);
   }
 
+  /** Whether words were saved in a question's box. */
+  public boolean hasAnswer(String question) {
+    return answers.containsKey(question) && !(answers.get(question) instanceof Value.Nil);
+  }
+
   /** Whether a section's answers have taken the place of what it would copy from the record. */
   public boolean answersReplaceCopies(String section) {
     JournalEntry edit = edits.get(section);

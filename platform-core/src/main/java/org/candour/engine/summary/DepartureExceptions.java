@@ -1,20 +1,26 @@
 package org.candour.engine.summary;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.quorum.QuorumNotSet;
-import org.candour.domain.quorum.QuorumRequirement;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.decisions.QuorumRules;
 import org.candour.engine.summary.ExceptionItem.Detail;
 import org.candour.engine.validation.KnownEntry;
 
@@ -23,8 +29,50 @@ record DepartureExceptions(ReviewWork work) {
 
   List<ExceptionItem> items() {
     return work.pathways().stream()
-        .flatMap(pathway -> work.entriesOf(pathway).flatMap(entry -> in(pathway, entry)))
+        .flatMap(
+            pathway ->
+                Stream.concat(
+                    work.entriesOf(pathway).flatMap(entry -> in(pathway, entry)),
+                    workNotDone(pathway).stream()))
         .toList();
+  }
+
+  /** A decision that is made again adds no departure for the same work. */
+  private List<ExceptionItem> workNotDone(ReviewStatus pathway) {
+    List<ExceptionItem> items = new ArrayList<>();
+    Set<String> counted = new HashSet<>();
+    for (KnownEntry entry : work.entriesOf(pathway).filter(KnownEntry::isActive).toList()) {
+      if (entry.event() instanceof DecisionEvent decision) {
+        List<String> undone =
+            decision.skipped().stream()
+                .filter(step -> !decision.answers().containsKey(SkipReason.keyOf(step)))
+                .filter(step -> !counted.contains(step) && !wasDoneBefore(pathway, step, entry))
+                .toList();
+        counted.addAll(undone);
+        if (!undone.isEmpty()) {
+          items.add(
+              ReviewWork.settledAtOnce(Detail.WORK_NOT_DONE, work.stepOf(pathway, entry), entry)
+                  .about(names(pathway, undone)));
+        }
+      }
+    }
+    return items;
+  }
+
+  /** Work that was done in time, and only recorded afterwards, was not skipped. */
+  private static boolean wasDoneBefore(ReviewStatus pathway, String step, KnownEntry decision) {
+    return pathway
+        .step(step)
+        .flatMap(StepStatus::met)
+        .filter(done -> done.start().isBefore(decision.latest()))
+        .isPresent();
+  }
+
+  private static String names(ReviewStatus pathway, List<String> steps) {
+    return steps.stream()
+        .flatMap(id -> ReviewWork.step(pathway, id).stream())
+        .map(step -> new SkipReason(step).work())
+        .collect(Collectors.joining("; "));
   }
 
   private Stream<ExceptionItem> in(ReviewStatus pathway, KnownEntry entry) {
@@ -84,7 +132,6 @@ record DepartureExceptions(ReviewWork work) {
         .map(rules -> rules.on(business));
   }
 
-  /** Returns who was missing from a recommended quorum that has not been adopted. */
   private List<String> absentPartners(ReviewStatus pathway, KnownEntry entry) {
     if (!entry.isActive()
         || !(entry.event() instanceof DecisionMade made)
@@ -92,13 +139,8 @@ record DepartureExceptions(ReviewWork work) {
       return List.of();
     }
     return constitution(pathway, entry)
-        .map(Constitution::quorum)
-        .filter(quorum -> quorum instanceof QuorumNotSet unset && !unset.adopted())
-        .stream()
-        .flatMap(quorum -> quorum.evaluate(attendance(made).present()).needs().stream())
-        .filter(need -> need.representative() && !need.met())
-        .map(QuorumRequirement::label)
-        .toList();
+        .map(rules -> new QuorumRules(rules).absentPartners(attendance(made)))
+        .orElse(List.of());
   }
 
   private Sitting attendance(DecisionMade made) {

@@ -11,7 +11,8 @@ import org.candour.engine.validation.KnownEntry;
  * comes from the framework or the service.
  *
  * @param step the id of its step; empty if it has none
- * @param subject what it is about: its step's name, or the partners who were absent
+ * @param subject what it is about: its step's name, the partners who were absent, or the work that
+ *     was not done
  * @param owner who owed the work, or made the decision
  * @param arose the day on which it counts
  * @param timing its dates, if it is about a time limit or a dated return
@@ -64,6 +65,8 @@ public record ExceptionItem(
     AGAINST_CRITERIA(Kind.DEPARTURE, "against the criteria"),
     /** The policy only recommends the partner's presence, so the decision was not inquorate. */
     WITHOUT_PARTNER(Kind.DEPARTURE, "without a partner"),
+    /** A decision closed steps that had not been done, and gave no reason. */
+    WORK_NOT_DONE(Kind.DEPARTURE, "work not done"),
     MEMBER_DISSENT(Kind.DISAGREEMENT, "member"),
     PANEL_DISAGREED(Kind.DISAGREEMENT, "national Panel"),
     SCRUTINEER_CHALLENGE(Kind.DISAGREEMENT, "scrutineer"),

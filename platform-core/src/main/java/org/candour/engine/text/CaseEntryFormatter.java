@@ -35,6 +35,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.tenancy.PersonId;
@@ -274,9 +275,21 @@ public record CaseEntryFormatter(
         .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))
         .sorted()
-        .map(id -> reportAnswer(framework, id).orElseGet(() -> builtInField(id)))
+        .map(
+            id ->
+                reportAnswer(framework, id)
+                    .or(() -> skipReason(entry, id))
+                    .orElseGet(() -> builtInField(id)))
         .forEach(fields::add);
     return fields;
+  }
+
+  private Optional<Field> skipReason(JournalEntry entry, String id) {
+    return entry.event() instanceof DecisionEvent decision
+        ? SkipReason.stepOf(id)
+            .flatMap(step -> names(frameworkOf(entry)).findStep(decision.review(), step))
+            .map(step -> new SkipReason(step).field())
+        : Optional.empty();
   }
 
   /** An answer in a report is labelled with its question. */

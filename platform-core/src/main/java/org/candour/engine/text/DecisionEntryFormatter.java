@@ -16,6 +16,7 @@ import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.vote.RecordedVotes;
 import org.candour.domain.quorum.vote.Voting;
@@ -91,12 +92,25 @@ record DecisionEntryFormatter(CaseNames names) {
         (recommends ? "Recommendation recorded: " : "Decision recorded: ")
             + names.choice(decisionMade.review(), decisionMade.step(), decisionMade.option()),
         decisionMade.step(),
-        adopting(sitting(decisionMade, decisionMade.sitting()), decisionMade.adopts()));
+        adopting(circumstances(decisionMade), decisionMade.adopts()));
   }
 
   private List<String> settled(DisagreementSettled disagreementSettled) {
-    return adopting(
-        sitting(disagreementSettled, disagreementSettled.sitting()), disagreementSettled.adopts());
+    return adopting(circumstances(disagreementSettled), disagreementSettled.adopts());
+  }
+
+  /** Describes a decision's meeting, and any work that it skipped. */
+  private List<String> circumstances(DecisionEvent event) {
+    List<String> sentences = new ArrayList<>(sitting(event, event.basedOnSitting()));
+    List<String> skipped =
+        event.skipped().stream()
+            .flatMap(id -> names.findStep(event.review(), id).stream())
+            .map(step -> "“" + new SkipReason(step).work() + "”")
+            .toList();
+    if (!skipped.isEmpty()) {
+      sentences.add("Work not recorded before the decision: " + Sentence.and(skipped) + ".");
+    }
+    return sentences;
   }
 
   private List<String> adopting(List<String> sentences, Optional<Long> adopts) {

@@ -32,6 +32,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.reports.ReportBoxIds;
 
@@ -71,6 +72,9 @@ public final class FrameworkNames {
     }
     if (id.startsWith(ReportEvent.ReportFiguresFrozen.QUOTATION)) {
       return "Text quoted in a table";
+    }
+    if (SkipReason.stepOf(id).isPresent()) {
+      return "Why a task was not needed";
     }
     if (QuestionEvent.QuestionReplied.isTextKey(id)) {
       return "Reply";

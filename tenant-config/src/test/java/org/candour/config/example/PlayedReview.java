@@ -218,6 +218,13 @@ public final class PlayedReview {
     }
   }
 
+  /** Lists a relative and a practitioner, to whom the steps for each person are then owed. */
+  public void listPeople() {
+    perform(
+        new ExampleCommand.Add(
+            List.of(ExampleLists.Item.FAMILY_MEMBER, ExampleLists.Item.PRACTITIONER)));
+  }
+
   /** Adds the item or the overspend without which a step would not arise. */
   public void giveRiseTo(Step step) {
     if (step.guard().onlyWhen().filter(Criterion.FigureIs.class::isInstance).isPresent()) {

@@ -26,6 +26,7 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.cases.DeathEntries;
@@ -77,6 +78,8 @@ class ExceptionsTest {
                   if they disagree: not set
           """;
   private static final Framework FRAMEWORK = PolicyFixtures.parse(POLICY);
+  private static final Map<String, Value> NO_RETURNS =
+      Map.of(SkipReason.keyOf("returns"), CaseDriver.text("Invented."));
 
   /**
    * Referred on 2 March: the notice is due on the 9th, returns the 16th and a decision the 30th.
@@ -114,7 +117,7 @@ class ExceptionsTest {
   }
 
   private void decide(String day, String option) {
-    driver.on(day).does(driver.decides("decide", option, Map.of()));
+    driver.on(day).does(driver.decides("decide", option, NO_RETURNS));
   }
 
   private void returned(String day) {
@@ -188,7 +191,7 @@ class ExceptionsTest {
     assertThat(firstLimit(sending))
         .containsExactly("What next: Not yet done", "What next: Not done");
 
-    sending.does(sending.decides("decide", "none", Map.of()));
+    sending.does(sending.decides("decide", "none", NO_RETURNS));
     assertThat(firstLimit(sending)).containsExactly("Send: Not yet done", "Send: Not done");
 
     sending.on("2026-04-06").does(sending.done("send"));
@@ -659,7 +662,7 @@ class ExceptionsTest {
   @Test
   void a_decision_without_a_recommended_partner_stands_and_is_not_called_inquorate() {
     assertThat(items(MiltonKeynesChildFixture.decided()))
-        .noneMatch(item -> item.kind() == Kind.DEPARTURE);
+        .noneMatch(ExceptionsTest::isAboutAttendance);
     CaseDriver mk =
         MiltonKeynesChildFixture.begun(MiltonKeynesChildFixture.referred(), "tvp", "mkuh")
             .on("2026-03-17");
@@ -675,9 +678,14 @@ class ExceptionsTest {
             Arrays.copyOf(MiltonKeynesChildFixture.ayes(), 2)));
 
     assertThat(items(mk))
-        .filteredOn(item -> item.kind() == Kind.DEPARTURE)
+        .filteredOn(ExceptionsTest::isAboutAttendance)
         .map(item -> ExceptionLine.of(item, FRAMEWORK).title())
         .containsExactly("Decided without the police");
+  }
+
+  /** These cases are decided without the strategy meeting's minutes, which is a departure too. */
+  private static boolean isAboutAttendance(ExceptionItem item) {
+    return item.kind() == Kind.DEPARTURE && item.detail() != Detail.WORK_NOT_DONE;
   }
 
   /** The council's notice was late, so the Panel's date is 18 March and the policy's the 20th. */

@@ -11,6 +11,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.Provenance;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewEnding;
@@ -27,7 +28,8 @@ import org.candour.web.common.ReasonView;
 /**
  * View model of one review on the steps page.
  *
- * @param noLongerNeeded the tasks that a decision overtook
+ * @param skipped the work that a decision closed before it was done
+ * @param noLongerNeeded the other tasks that a decision overtook, which needed no reason
  * @param late the deadlines that were missed in work that has since been reopened or replaced
  * @param ended when and how it ended; empty while it is open
  * @param prohibited the actions that are prohibited in it
@@ -39,6 +41,7 @@ public record ReviewPanel(
     List<DelayCard> delay,
     Steps steps,
     List<Finished> finished,
+    List<Skipped> skipped,
     List<String> noLongerNeeded,
     List<LateWorkLine> late,
     String ended,
@@ -54,6 +57,9 @@ public record ReviewPanel(
 
   /** A completed step and its date, or the reason why it counts as answered without a response. */
   public record Finished(String name, String outcome, String when, List<Badge> timeliness) {}
+
+  /** A skipped step, with the reason for skipping it or a note that none was given. */
+  public record Skipped(String name, String status, String colour, String note) {}
 
   /**
    * The outstanding steps.
@@ -74,8 +80,9 @@ public record ReviewPanel(
         DelayCard.of(review, view),
         steps(review, view),
         finished(review, view, now),
+        skipped(review, view),
         review.stepsAsDrawn().stream()
-            .filter(StepStatus::overtaken)
+            .filter(step -> step.overtaken() && step.skip().isEmpty())
             .map(s -> s.step().taskName())
             .toList(),
         review.lateWorkBeyondSteps().stream().map(due -> LateWorkLine.of(due, view)).toList(),
@@ -97,7 +104,7 @@ public record ReviewPanel(
 
   /** Whether any of its steps applies in this case. */
   boolean hasApplicableSteps() {
-    return !steps.rows().isEmpty() || !finished.isEmpty();
+    return !steps.rows().isEmpty() || !finished.isEmpty() || !skipped.isEmpty();
   }
 
   /** Describes the framework version in use and, if the review was migrated, since when. */
@@ -164,6 +171,21 @@ public record ReviewPanel(
 
   private static boolean isRunning(StepStatus status) {
     return status.due().stream().anyMatch(due -> due.isOpen() && due.dueBefore().isPresent());
+  }
+
+  private static List<Skipped> skipped(ReviewStatus review, CaseView view) {
+    return review.stepsAsDrawn().stream()
+        .filter(step -> step.skip().isPresent())
+        .map(
+            step ->
+                new Skipped(
+                    new SkipReason(step.step()).work(),
+                    step.skip().orElseThrow().label(),
+                    step.notDone() ? "yellow" : "grey",
+                    step.notDone()
+                        ? "No reason was given."
+                        : view.skippedWork(review).reasonFor(step).orElse("")))
+        .toList();
   }
 
   private static List<Finished> finished(ReviewStatus review, CaseView view, Instant now) {

@@ -55,7 +55,7 @@ public record StageView(String name, String state, String note) {
       return "Delayed";
     }
     if (stage.state() == ReviewStage.State.NOT_NEEDED) {
-      return "Not needed";
+      return stage.hasWorkNotDone() ? "Not done" : "Not needed";
     }
     return progress
         .outcome()
@@ -65,6 +65,7 @@ public record StageView(String name, String state, String note) {
             () ->
                 meetingDay(stage, review, view)
                     .map(day -> "Meeting " + CaseDates.brief(day, today)))
+        .or(() -> Optional.of("Some work not done").filter(any -> stage.hasWorkNotDone()))
         .or(() -> returns(stage))
         .orElse(stage.state() == ReviewStage.State.IN_PROGRESS ? "In progress" : "");
   }

@@ -10,6 +10,7 @@ import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Referrer;
+import org.candour.domain.pathway.SkipReason;
 
 /** Creates answer parsers for the different sets of fields in a framework. */
 public final class FrameworkAnswerParsers {
@@ -27,14 +28,25 @@ public final class FrameworkAnswerParsers {
 
   /** For the questions of all reviews and of the case itself. */
   public static JsonAnswerParser questions(Framework framework) {
-    return collect(framework.questions().stream());
+    return collect(Stream.concat(framework.questions().stream(), skipReasons(framework).stream()));
   }
 
   /** For both facts and questions, either of which a correction may name. */
   public static JsonAnswerParser all(Framework framework) {
     return collect(
-        Stream.of(framework.facts().values(), framework.questions(), Referrer.FIELDS)
+        Stream.of(
+                framework.facts().values(),
+                framework.questions(),
+                skipReasons(framework),
+                Referrer.FIELDS)
             .flatMap(Collection::stream));
+  }
+
+  private static List<Field> skipReasons(Framework framework) {
+    return Stream.concat(framework.caseTypes().stream(), framework.matterTypes().stream())
+        .flatMap(type -> SkipReason.of(type).stream())
+        .map(SkipReason::field)
+        .toList();
   }
 
   private static JsonAnswerParser collect(Stream<Field> fields) {

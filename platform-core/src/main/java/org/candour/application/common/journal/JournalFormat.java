@@ -148,6 +148,7 @@ public final class JournalFormat {
             .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
             .addMixIn(PublicationCommand.PrepareRelease.class, PrepareReleaseMixin.class)
             .addMixIn(DecisionEvent.DecisionMade.class, DecisionMixin.class)
+            .addMixIn(DecisionEvent.DisagreementSettled.class, SkippedMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
@@ -268,8 +269,14 @@ public final class JournalFormat {
     Optional<PersonId> lead();
   }
 
+  /** Omits an empty list of skipped steps, to match entries written before the field existed. */
+  interface SkippedMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<String> skipped();
+  }
+
   /** Omits an empty list of members, to match entries written before the field existed. */
-  interface DecisionMixin {
+  interface DecisionMixin extends SkippedMixin {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     List<Attendee> agreedBy();
   }

@@ -46,6 +46,7 @@ public record ExceptionLine(
       case INQUORATE -> "Decided at an inquorate meeting";
       case AGAINST_CRITERIA -> "Decided against the policy’s criteria";
       case WITHOUT_PARTNER -> "Decided without " + item.subject();
+      case WORK_NOT_DONE -> "Decided with work not done";
       case MEMBER_DISSENT -> "A member disagreed";
       case PANEL_DISAGREED -> "The national Panel disagreed";
       case SCRUTINEER_CHALLENGE -> "The scrutineer raised a challenge";

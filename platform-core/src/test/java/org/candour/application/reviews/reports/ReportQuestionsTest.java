@@ -4,19 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
 import org.candour.application.RestrictableReturn;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.form.Replacement;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.PathwayFixtures;
+import org.candour.engine.RecordCopy;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -120,6 +127,54 @@ class ReportQuestionsTest {
     assertThat(section().passages())
         .asString()
         .containsSubsequence("Safety", "Referral, as at", "A fall.", "What is needed?", "A visit.");
+  }
+
+  /** Returns the type of review with the decision's reasons left to the report. */
+  private static ReviewType withReasonsInReport() {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.replaceAll(
+        step ->
+            step instanceof Step.Decision decision
+                ? RecordCopy.with(
+                    decision,
+                    "questions",
+                    decision.questions().stream()
+                        .map(
+                            asked ->
+                                asked.field().id().equals("reasons")
+                                    ? asked.replacedBy(Replacement.REPORT)
+                                    : asked)
+                        .toList())
+                : step);
+    return RecordCopy.with(plain, "steps", steps);
+  }
+
+  @Test
+  void starts_with_what_the_meeting_said_and_is_not_asked_again(TestStore db) {
+    at =
+        new ReportFixture(
+            DecidedCase.on(db), ReportFixture.policy(withReasonsInReport(), List.of("reasons")));
+
+    assertThat(section().questions()).isEmpty();
+    assertThat(section().boxes().text().source()).contains("It was serious.");
+    assertThat(section().gaps()).extracting(SectionGap::text).doesNotContain("Not written");
+  }
+
+  @Test
+  void keeps_an_answer_that_the_report_had_before_the_meeting_gave_one(TestStore db) {
+    Framework policy = ReportFixture.policy(withReasonsInReport(), List.of("reasons"));
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(panel);
+    new ReportFixture(new DecidedCase(panel, reference, ""), policy)
+        .execute(
+            "manager",
+            new ReportCommand.SaveReportSection(
+                REVIEW, SECTION, Optional.empty(), 0, Map.of("reasons", "Written early."), true));
+
+    at = new ReportFixture(DecidedCase.on(panel, reference), policy);
+
+    assertThat(section().passages()).asString().contains("Written early.", "It was serious.");
   }
 
   private Outcome<ReportView> answerInEditor(String text) {

@@ -17,9 +17,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LogEvent;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -71,16 +73,28 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, FormData formData) 
         .toList();
   }
 
-  /** Returns the required answers that the entry was recorded without. */
+  /**
+   * Returns the required answers, and the reasons for skipped work, that the entry was recorded
+   * without.
+   */
   private Stream<Field> missingFields() {
     Set<String> recorded =
         view.formatter().fields(originalEntry()).stream()
             .map(Field::id)
             .collect(Collectors.toSet());
-    return Gaps.in(view.assessment(), view.history()).stream()
-        .filter(gap -> gap.entry().sequence() == originalEntry().sequence())
-        .flatMap(gap -> gap.answer().stream())
-        .filter(field -> !recorded.contains(field.id()));
+    Stream<Field> required =
+        Gaps.in(view.assessment(), view.history()).stream()
+            .filter(gap -> gap.entry().sequence() == originalEntry().sequence())
+            .flatMap(gap -> gap.answer().stream());
+    return Stream.concat(required, skipReasons()).filter(field -> !recorded.contains(field.id()));
+  }
+
+  private Stream<Field> skipReasons() {
+    return originalEntry().event() instanceof DecisionEvent decision
+        ? decision.skipped().stream()
+            .flatMap(step -> view.assessment().stepDefinition(decision.review(), step).stream())
+            .map(step -> new SkipReason(step).field())
+        : Stream.empty();
   }
 
   /**

@@ -265,7 +265,23 @@ final class StepForm {
 
   /** Returns what the form starts with: a settlement starts from the answers that were proposed. */
   FormData initialData() {
-    return joint().tickAll(proposal().fill(formData, offer.questions()));
+    FormData data = formData;
+    for (Map.Entry<String, String> reason :
+        optional().map(OptionalDecisionQuestions::suggestions).orElse(Map.of()).entrySet()) {
+      data = data.with(FormAnswers.ANSWER + reason.getKey(), reason.getValue());
+    }
+    return joint().tickAll(proposal().fill(data, withOptional(offer.questions())));
+  }
+
+  private Optional<OptionalDecisionQuestions> optional() {
+    return offer.act() == Act.DECIDE || offer.act() == Act.SETTLE_DISAGREEMENT
+        ? Optional.of(new OptionalDecisionQuestions(view, reviewStatus, target.step()))
+        : Optional.empty();
+  }
+
+  private List<PathwayQuestion> withOptional(List<PathwayQuestion> own) {
+    return Stream.concat(own.stream(), optional().stream().flatMap(more -> more.all().stream()))
+        .toList();
   }
 
   private ProposedDecision proposal() {
@@ -298,6 +314,9 @@ final class StepForm {
             .filter(question -> !documents.attaches(question))
             .map(question -> question(question, errors))
             .toList(),
+        optional()
+            .map(more -> more.model(formData, errors))
+            .orElse(OptionalDecisionQuestions.View.NONE),
         answeredByReport(),
         hidesSubjects,
         isJoint() ? joint().options() : List.of());
@@ -403,7 +422,7 @@ final class StepForm {
   }
 
   private List<PathwayQuestion> questions() {
-    return questionsFor(List.of(formData.text("option")));
+    return withOptional(questionsFor(List.of(formData.text("option"))));
   }
 
   private List<PathwayQuestion> questionsFor(List<String> options) {
@@ -484,7 +503,8 @@ final class StepForm {
     }
     boolean asked =
         field.equals(ReviewDocument.OUTSIDE_REPORT)
-            || offer.questions().stream().anyMatch(question -> question.field().id().equals(field));
+            || withOptional(offer.questions()).stream()
+                .anyMatch(question -> question.field().id().equals(field));
     String control = asked ? FormAnswers.ANSWER + field : ownField(field);
     return plan()
         .filter(

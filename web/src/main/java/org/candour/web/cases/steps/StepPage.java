@@ -114,6 +114,7 @@ public record StepPage(
       Day day,
       boolean asksReason,
       List<Asked> questions,
+      OptionalDecisionQuestions.View optional,
       boolean answeredByReport,
       boolean hidesSubjects,
       List<Option> joint) {}

@@ -157,7 +157,11 @@ public record DecisionForm(
     ProposedDecision proposal = ProposedDecision.of(view, review, step.id());
     return proposal.fill(
         data.with("option", proposal.option()),
-        questions().all().stream().filter(question -> question.prefill().isEmpty()).toList());
+        questions()
+            .withOptional(
+                questions().all().stream()
+                    .filter(question -> question.prefill().isEmpty())
+                    .toList()));
   }
 
   private DecisionPage.Background background() {
@@ -210,7 +214,23 @@ public record DecisionForm(
     return new DecisionPage.Readiness(
         ReasonView.of(refused),
         form.asksWhy() || refused.stream().anyMatch(ReasonView::isOverridableByAnyUser),
-        meeting.status().attended() && (breaksRule || !item.quorum().allows()));
+        meeting.status().attended() && (breaksRule || !item.quorum().allows()),
+        Sentence.and(absentPartners()));
+  }
+
+  /** Returns those whose absence from this decision would be reported to the board. */
+  private List<String> absentPartners() {
+    boolean reported =
+        act() == Act.DECIDE && review.type().hasExceptions() && meeting.status().attended();
+    return quorumRules()
+        .filter(rules -> reported)
+        .map(rules -> rules.absentPartners(item.sitting()))
+        .orElse(List.of());
+  }
+
+  private Optional<QuorumRules> quorumRules() {
+    return Optional.ofNullable(meeting.framework().bodies().get(meeting.status().body()))
+        .map(rules -> new QuorumRules(rules.on(step.businessIn(view.assessment().facts()))));
   }
 
   /**
@@ -309,11 +329,8 @@ public record DecisionForm(
     if (meeting.isOver(now) || checkAnswers(data).isEmpty()) {
       return List.of();
     }
-    Facts facts = view.assessment().facts();
-    return Stream.ofNullable(meeting.framework().bodies().get(meeting.status().body()))
-        .map(
-            rules ->
-                new QuorumRules(rules.on(step.businessIn(facts))).evaluate(item.sitting(), facts))
+    return quorumRules().stream()
+        .map(rules -> rules.evaluate(item.sitting(), view.assessment().facts()))
         .filter(result -> !result.verdict().allows())
         .map(QuorumRules.QuorumResult::reason)
         .filter(
@@ -381,7 +398,8 @@ public record DecisionForm(
 
   /** Maps a refusal reason from the engine to the field it concerns. */
   public FieldError toFieldError(Reason reason) {
-    return FieldError.atAnswer(reason, step.questions(), ownField(reason.field().orElse("")));
+    return FieldError.atAnswer(
+        reason, questions().withOptional(step.questions()), ownField(reason.field().orElse("")));
   }
 
   private static String ownField(String field) {

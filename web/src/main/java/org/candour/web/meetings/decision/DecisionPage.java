@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.domain.form.Option;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.steps.EarlierDecision;
+import org.candour.web.cases.steps.OptionalDecisionQuestions;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.AnswerLine;
 import org.candour.web.common.form.FormData;
@@ -55,8 +56,10 @@ public record DecisionPage(
    * @param refused why the procedure does not allow it
    * @param asksWhy whether to ask why the procedure is not followed
    * @param offersReport whether to offer to record a decision that broke the rules
+   * @param absent the recommended partners who are not present, in words; empty if there are none
    */
-  public record Readiness(List<ReasonView> refused, boolean asksWhy, boolean offersReport) {}
+  public record Readiness(
+      List<ReasonView> refused, boolean asksWhy, boolean offersReport, String absent) {}
 
   /**
    * The step's questions, in the order of the page.
@@ -70,7 +73,8 @@ public record DecisionPage(
       List<Question> criteria,
       List<Asked> others,
       List<Question> fromRecord,
-      List<FormData.HiddenField> suggestions) {
+      List<FormData.HiddenField> suggestions,
+      OptionalDecisionQuestions.View optional) {
     public boolean hasErrorFromRecord() {
       return fromRecord.stream().anyMatch(question -> !question.error().isEmpty());
     }

@@ -1,16 +1,19 @@
 package org.candour.web.meetings.decision;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.reviews.reports.RecordedAnswers;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.web.cases.steps.OptionalDecisionQuestions;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
@@ -21,13 +24,23 @@ import org.candour.web.reviews.documents.StepDocuments;
 record DecisionQuestions(DecisionForm form) {
   private static final String SUGGESTED = "suggested-";
 
-  /** Returns those that are asked for an outcome. */
+  private OptionalDecisionQuestions optional() {
+    return new OptionalDecisionQuestions(form.view(), form.review(), form.step().id());
+  }
+
+  /** Returns some of the step's questions, followed by those that are only offered. */
+  List<PathwayQuestion> withOptional(List<PathwayQuestion> own) {
+    return Stream.concat(own.stream(), optional().all().stream()).toList();
+  }
+
+  /** Returns those that are asked or offered for an outcome. */
   List<PathwayQuestion> forOutcome(String option) {
     Facts facts = form.view().assessment().facts();
-    return form.step().questions().stream()
-        .filter(question -> question.applies(option, facts))
-        .map(question -> question.in(facts))
-        .toList();
+    return withOptional(
+        form.step().questions().stream()
+            .filter(question -> question.applies(option, facts))
+            .map(question -> question.in(facts))
+            .toList());
   }
 
   /** Returns those that are asked for any outcome, in the step's order. */
@@ -47,7 +60,7 @@ record DecisionQuestions(DecisionForm form) {
     String option = data.text("option");
     return FormAnswers.read(
         FormAnswers.ANSWER,
-        (option.isEmpty() ? all() : forOutcome(option))
+        (option.isEmpty() ? withOptional(all()) : forOutcome(option))
             .stream()
                 .filter(question -> !question.isDocument())
                 .map(PathwayQuestion::field)
@@ -56,9 +69,13 @@ record DecisionQuestions(DecisionForm form) {
   }
 
   private Map<String, String> suggestions() {
-    return new RecordedAnswers(
-            form.view(), form.review(), form.item().sitting(), form.meeting().names())
-        .suggestions(all());
+    Map<String, String> suggestions =
+        new LinkedHashMap<>(
+            new RecordedAnswers(
+                    form.view(), form.review(), form.item().sitting(), form.meeting().names())
+                .suggestions(all()));
+    suggestions.putAll(optional().suggestions());
+    return suggestions;
   }
 
   /** Fills in what the record holds now, unless the user has edited what it held before. */
@@ -112,7 +129,8 @@ record DecisionQuestions(DecisionForm form) {
                     new FormData.HiddenField(
                         SUGGESTED + FormAnswers.ANSWER + suggestion.getKey(),
                         suggestion.getValue()))
-            .toList());
+            .toList(),
+        optional().model(data, errors));
   }
 
   private boolean isCriterion(PathwayQuestion question) {
