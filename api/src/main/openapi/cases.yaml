@@ -2645,6 +2645,9 @@ components:
         - $ref: "#/components/schemas/NoteContact"
         - $ref: "#/components/schemas/MakePromise"
         - $ref: "#/components/schemas/ClosePromise"
+        - $ref: "#/components/schemas/PauseContact"
+        - $ref: "#/components/schemas/ResumeContact"
+        - $ref: "#/components/schemas/UpdateProceedings"
         - $ref: "#/components/schemas/ChangeAction"
         - $ref: "#/components/schemas/AnswerAction"
         - $ref: "#/components/schemas/RemindActions"
@@ -2704,6 +2707,9 @@ components:
           note-contact: "#/components/schemas/NoteContact"
           make-promise: "#/components/schemas/MakePromise"
           close-promise: "#/components/schemas/ClosePromise"
+          pause-contact: "#/components/schemas/PauseContact"
+          resume-contact: "#/components/schemas/ResumeContact"
+          update-proceedings: "#/components/schemas/UpdateProceedings"
           change-action: "#/components/schemas/ChangeAction"
           answer-action: "#/components/schemas/AnswerAction"
           remind-actions: "#/components/schemas/RemindActions"
@@ -3008,6 +3014,52 @@ components:
             do: { type: string, enum: [close-promise] }
             promise: { type: string, maxLength: 200 }
             note: { type: string, maxLength: 20000, description: "What was done about it." }
+    PauseContact:
+      description: |
+        Records that the family must not be approached, or replaces the details of the open pause. It stops letters to
+        relatives and subjects, and lasts until `resume-contact`. It moves no deadline. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, askedBy, checkOn]
+          properties:
+            do: { type: string, enum: [pause-contact] }
+            askedBy: { type: string, maxLength: 200 }
+            since: { $ref: "#/components/schemas/GivenDay", description: "When they asked, which may be before the referral. The default is the open pause's date, or else today." }
+            checkOn: { $ref: "#/components/schemas/GivenDay", description: In the next 12 months. It becomes a task. }
+    ResumeContact:
+      description: Ends the pause in contact with the family. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do]
+          properties:
+            do: { type: string, enum: [resume-contact] }
+    UpdateProceedings:
+      description: Adds a dated entry about parallel proceedings. Earlier answers stay. Business unit only.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, title, position]
+          properties:
+            do: { type: string, enum: [update-proceedings] }
+            title: { type: string, maxLength: 200, description: "Which proceedings these are, such as a police investigation." }
+            position: { type: string, maxLength: 20000, description: How they stand. Packs and draft reports quote it. }
+            contact: { type: string, maxLength: 200 }
+            telephone: { type: string, maxLength: 200 }
+    ContactPause:
+      x-record: org.candour.api.cases.ContactPauseResponse
+      description: A request not to approach the family. Only full readers and those who handle contact are given it.
+      properties:
+        checkOn: { description: When the business unit is to check it. It does not end then. }
+        askedBy: { description: Absent if it has been erased. }
+    CaseProceedings:
+      x-record: org.candour.api.cases.ProceedingsResource$ProceedingsResponse
+    ProceedingsAnswer:
+      x-record: org.candour.api.cases.ProceedingsResource$AnswerResponse
+      properties:
+        title: { description: "The proceedings that an update is about, or the question of an answer that is not text." }
+        asAt: { description: "When it was given and any correction was made, in words." }
     PersonContactDetails:
       type: object
       description: |
@@ -3015,6 +3067,7 @@ components:
 
         - Family: `telephone`, `email`, `postal-address`, `preferences`, `advocate`, `language`, `safety-warning`, `date-to-avoid`.
         - Family: `hide-address`, true or false, as in a family member's details. Only the business unit can send false.
+        - Family: `suspected`, true or false, for whether they are suspected of causing the harm. True stops their letters. By itself it makes no contact owed.
         - Practitioners: `name` (required), `role`, `organisation`, `telephone`, `email`.
         - Both: `left-out`, the reason why no contact with them is owed.
       additionalProperties: true

@@ -662,6 +662,9 @@ components:
             - contact-noted
             - promise-made
             - promise-closed
+            - contact-paused
+            - contact-resumed
+            - proceedings-updated
             - family-member-changed
             - relative-removed
             - subject-recorded

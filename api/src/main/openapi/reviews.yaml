@@ -494,6 +494,21 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseContacts" }
+  /partnerships/{partnership}/cases/{reference}/proceedings:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: listProceedings
+      tags: [cases]
+      summary: List the answers about parallel proceedings
+      description: For full readers. To add one, record `update-proceedings`.
+      responses:
+        "200":
+          description: Each answer with its source and date, newest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseProceedings" }
   /partnerships/{partnership}/cases/{reference}/contacts/{member}/letters/{letter}:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -504,7 +519,7 @@ paths:
       operationId: getContactLetter
       tags: [cases]
       summary: Download a letter to a family member or practitioner
-      description: The letter is a draft for its sender to edit. Candour does not send or store it.
+      description: The letter is a draft for its sender to edit. Candour does not send or store it. It is not found for a suspect, or for the family while contact is paused.
       parameters:
         - { name: format, in: query, schema: { type: string, enum: [word, pdf] }, description: The default is Word. }
       responses:
@@ -611,6 +626,9 @@ components:
       x-record: org.candour.api.reviews.contacts.ContactsResponse$ContactResponse
       properties:
         description: { description: "Their relationship to the subject, or their role and organisation." }
+        suspected: { description: "Whether they are suspected of causing the harm: `yes`, `no`, `not-known` or `erased`. Unanswered is `not-known`. Absent for a practitioner." }
+        lettersWithheld: { description: "Why `letters` is empty, if they are a suspect or contact is paused." }
+        letterWarning: { description: Show this to the user before they download a letter. }
     OwedContact:
       x-record: org.candour.api.reviews.contacts.ContactsResponse$OwedResponse
     LoggedContact:

@@ -52,6 +52,7 @@ import org.candour.domain.journal.LeadEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
@@ -262,6 +263,9 @@ class CaseEntryDescriptionsTest {
       156 Task chased by a call | The call was on 1 March 2026. It was promised for 20 March 2026. Only the business unit can read this.
       157 File left out of packs | It was attached in entry 4.
       158 To-do changed | It was set in entry 153, and is now for Mo Field. It is due on 23 March 2026.
+      159 Contact with the family paused | Asked for on 2 March 2026. To be checked on 20 March 2026.
+      160 Pause in contact with the family ended
+      161 Parallel proceedings updated
       """;
 
   private static List<JournalEvent> events() {
@@ -507,7 +511,11 @@ class CaseEntryDescriptionsTest {
             Optional.of(LocalDate.of(2026, 3, 20)),
             Optional.of(150L)),
         new FileEvent.FilePackChoiceMade(4, false),
-        new LogEvent.ToDoSet(150, MO, LocalDate.of(2026, 3, 23), Optional.of(153L), Map.of()));
+        new LogEvent.ToDoSet(150, MO, LocalDate.of(2026, 3, 23), Optional.of(153L), Map.of()),
+        new ContactEvent.ContactPaused(
+            LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 20), Map.of()),
+        new ContactEvent.ContactResumed(),
+        new ProceedingsEvent.ProceedingsUpdated(Map.of()));
   }
 
   private static Sitting sitting() {

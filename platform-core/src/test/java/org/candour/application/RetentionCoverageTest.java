@@ -47,6 +47,7 @@ class RetentionCoverageTest {
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
       ContactDetailsRecorded ContactMade ContactNoted PromiseMade PromiseClosed
+      ContactPaused ProceedingsUpdated
       ActionTimeRequested ActionTimeDeclined
       RecommendationAnswered MeasureSet ImpactCheckBooked ImpactChecked
       OwnDecisionRecorded WorksheetSaved WorksheetFiled ScrutinyReportDrafted

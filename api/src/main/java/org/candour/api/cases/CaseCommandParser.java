@@ -19,6 +19,7 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.ProceedingsCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReferralCommand;
@@ -77,6 +78,9 @@ public final class CaseCommandParser {
           Map.entry("note-contact", ContactCommandParser::note),
           Map.entry("make-promise", ContactCommandParser::promise),
           Map.entry("close-promise", ContactCommandParser::closePromise),
+          Map.entry("pause-contact", ContactCommandParser::pause),
+          Map.entry("resume-contact", ContactCommandParser::resume),
+          Map.entry("update-proceedings", CaseCommandParser::updateProceedings),
           Map.entry("do-step", CaseCommandParser::doStep),
           Map.entry("plan-day", (json, framework) -> planDay(json)),
           Map.entry("decide", CaseCommandParser::decide),
@@ -338,6 +342,14 @@ public final class CaseCommandParser {
         json.sequenceNumber("place"),
         json.oneOf("answer", RECORD_ANSWERS, MeetingRecordAnswered.Answer.RIGHT),
         json.optionalNarrative("text"));
+  }
+
+  private static CaseCommand updateProceedings(JsonRequest json, Framework framework) {
+    return new ProceedingsCommand.UpdateProceedings(
+        json.text("title"),
+        json.narrative("position"),
+        json.optionalText("contact"),
+        json.optionalText("telephone"));
   }
 
   private static CaseCommand startDelay(JsonRequest json, Framework framework) {

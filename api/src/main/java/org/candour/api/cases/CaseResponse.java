@@ -46,7 +46,8 @@ public record CaseResponse(
     List<ReasonResponse> withheld,
     List<CasePaper> papers,
     List<DeclarationResponse> toDeclare,
-    Map<String, String> names)
+    Map<String, String> names,
+    Optional<ContactPauseResponse> contactPause)
     implements ResponseContentTag.Timed {
 
   /**
@@ -153,6 +154,7 @@ public record CaseResponse(
         view.withheld().stream().map(ReasonResponse::of).toList(),
         view.papers().stream().map(CasePaper::of).toList(),
         toDeclare(view),
-        view.names());
+        view.names(),
+        ContactPauseResponse.in(view));
   }
 }

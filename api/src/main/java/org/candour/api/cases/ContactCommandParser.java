@@ -10,7 +10,6 @@ import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.contacts.ContactFields;
-import org.candour.engine.contacts.Contacts;
 
 /** Parses commands on contact with the family and practitioners. */
 final class ContactCommandParser {
@@ -30,12 +29,7 @@ final class ContactCommandParser {
   static CaseCommand changeDetails(JsonRequest json, Framework framework) {
     String member = json.text(MEMBER);
     return new ContactCommand.ChangeContactDetails(
-        member,
-        details(
-            json,
-            Contacts.isPractitioner(member)
-                ? ContactFields.OF_PRACTITIONER
-                : ContactFields.OF_FAMILY_MEMBER));
+        member, details(json, ContactFields.about(member)));
   }
 
   static CaseCommand contact(JsonRequest json, Framework framework) {
@@ -59,6 +53,15 @@ final class ContactCommandParser {
 
   static CaseCommand closePromise(JsonRequest json, Framework framework) {
     return new ContactCommand.ClosePromise(json.text("promise"), json.narrative(NOTE));
+  }
+
+  static CaseCommand pause(JsonRequest json, Framework framework) {
+    return new ContactCommand.PauseContact(
+        json.text("askedBy"), json.optionalDay("since"), json.day("checkOn"));
+  }
+
+  static CaseCommand resume(JsonRequest json, Framework framework) {
+    return new ContactCommand.ResumeContact();
   }
 
   private static Map<String, Value> details(JsonRequest json, List<Field> fields) {

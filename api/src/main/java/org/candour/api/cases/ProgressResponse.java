@@ -68,7 +68,7 @@ public record ProgressResponse(
         next.map(
             task ->
                 new NextTaskResponse(
-                    task.step(), task.name(), task.dueBefore().map(LondonTime::lastDay))),
+                    task.step(), task.label(), task.dueBefore().map(LondonTime::lastDay))),
         progress.phase().or(() -> called));
   }
 

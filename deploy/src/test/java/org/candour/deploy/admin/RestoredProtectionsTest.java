@@ -68,6 +68,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.ContactPause;
+import org.candour.engine.contacts.Suspicion;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.people.AppointmentStatus;
@@ -368,6 +370,13 @@ class RestoredProtectionsTest {
         sibling,
         new ContactCommand.ChangeContactDetails(
             Family.SUBJECT, Map.of(FamilyFields.HIDE_ADDRESS, YES)));
+    live.record(
+        new ContactCommand.ChangeContactDetails(MOTHER, Map.of(ContactFields.SUSPECTED, YES)));
+    live.record(
+        new ContactCommand.PauseContact(
+            "DI Okoro",
+            Optional.empty(),
+            LondonTime.dayOf(Clocks.now(InstantSource.system())).plusDays(30)));
     live.restrict(MO, kept, "returns", "council", "known");
     done(other.eraseName(kept));
     live.placeHold(MO, kept);
@@ -400,6 +409,8 @@ class RestoredProtectionsTest {
               new RepresentativeRemoved("council", new PersonId("kit")));
       assertThat(Family.of(history, Instant.MAX).member(MOTHER).orElseThrow().doNotContact())
           .isTrue();
+      assertThat(Suspicion.of(Journal.of(history), MOTHER)).isEqualTo(Suspicion.YES);
+      assertThat(ContactPause.in(Journal.of(history))).isPresent();
       assertCopiesAreStillCopies(restored);
       assertThat(restored.casework().retention().list(MO).orElseThrow().held()).hasSize(1);
       assertThat(

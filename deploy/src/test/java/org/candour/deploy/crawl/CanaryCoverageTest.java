@@ -126,6 +126,8 @@ class CanaryCoverageTest {
           Map.entry(Canary.SETTLEMENT, "SettleDisagreement DisagreementSettled"),
           Map.entry(Canary.EXTENSION_REASON, "ExtendDeadline DeadlineExtended"),
           Map.entry(Canary.DELAY_REASON, "StartDelay DelayStarted ReviewDelay DelayReviewed"),
+          Map.entry(Canary.PAUSE_ASKED_BY, "PauseContact ContactPaused"),
+          Map.entry(Canary.PROCEEDINGS_UPDATE, "UpdateProceedings ProceedingsUpdated"),
           Map.entry(Canary.MEMBER_AGREEMENT, "AgreeAsMember MemberAgreed"),
           Map.entry(Canary.BLIND_DECISION, "Decide"),
           Map.entry(Canary.CANDIDATE, "RecordCandidate InviteReviewer CandidateRecorded"),

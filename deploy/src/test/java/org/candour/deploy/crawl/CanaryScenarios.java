@@ -469,6 +469,8 @@ record CanaryScenarios(DemoUsers users) {
     subject.onCase(
         Role.FAMILY_CONTACT,
         "{'do': 'record-contact', 'review': 'review-1', 'step': 'family-invited', 'member': 'relative-1', 'outcome': 'done', 'note': '$CONTACT_STEP_NOTE', 'publicationView': '$PUBLICATION_VIEW'}");
+    new CanarySteps(subject).pauseContact();
+    subject.onCase(UNIT, "{'do': 'resume-contact'}");
     openOtherReview(subject);
     subject.remember("review", "review-2");
     return subject;

@@ -62,7 +62,7 @@ record CanarySteps(CanaryCase subject) {
     subject.onCase(UNIT, "{'do': 'remove-relative', 'member': 'relative-2'}");
     subject.onCase(
         UNIT,
-        "{'do': 'change-contact-details', 'member': 'relative-1', 'details': {'safety-warning': '$CONTACT_DETAIL', 'hide-address': true}}");
+        "{'do': 'change-contact-details', 'member': 'relative-1', 'details': {'safety-warning': '$CONTACT_DETAIL', 'hide-address': true, 'suspected': false}}");
     subject.onCase(UNIT, "{'do': 'add-practitioner', 'details': {'name': '$PRACTITIONER_NAME'}}");
     subject.onCase(UNIT, "{'do': 'note-contact', 'member': 'relative-1', 'note': '$CONTACT_NOTE'}");
     subject.onCase(
@@ -470,8 +470,17 @@ record CanarySteps(CanaryCase subject) {
         day(60));
   }
 
+  void pauseContact() {
+    subject.onCase(
+        UNIT, "{'do': 'pause-contact', 'askedBy': '$PAUSE_ASKED_BY', 'checkOn': '%s'}", day(30));
+  }
+
   /** The delay stays open, so that the case has a row in the board paper. */
   void scrutinise() {
+    pauseContact();
+    subject.onCase(
+        UNIT,
+        "{'do': 'update-proceedings', 'title': '$PROCEEDINGS_UPDATE', 'position': '$PROCEEDINGS_UPDATE', 'contact': '$PROCEEDINGS_UPDATE'}");
     for (String command : List.of("start-delay", "review-delay")) {
       subject.onCase(
           UNIT,

@@ -371,6 +371,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
           "happened",
           "start-delay:since",
           "review-delay:since",
+          "pause-contact:since",
+          "checkOn",
           "reviewBy",
           "end-delay:ended"
         }) {

@@ -48,6 +48,7 @@ final class TaskPages {
       case SIGN_OFF_REPORT -> new ReportWork(visit).signOff();
       case ANSWER_CHALLENGE -> new ChallengeWork(visit).answer();
       case REVIEW_DELAY -> endDelay(visit);
+      case CHECK_PAUSE -> throw new AssertionError("Contact is never paused.");
       case RELEASE -> new PublicationWork(visit).advance();
       case ANSWER_REQUEST -> throw new AssertionError("No written requests are sent.");
       case COMMENT -> new DocumentWork(visit).comment();

@@ -15,6 +15,7 @@ import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.ProceedingsCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReviewCommand;
@@ -331,6 +332,9 @@ public record CaseCommandHandler(CommandContext context) {
     }
     if (command instanceof CorrectionCommand correctionCommand) {
       return List.of(new CorrectionEventMapper(context, journal).eventFor(correctionCommand));
+    }
+    if (command instanceof ProceedingsCommand.UpdateProceedings update) {
+      return List.of(ProceedingsEventMapper.eventFor(update));
     }
     if (command instanceof ContactCommand contactCommand) {
       return List.of(new ContactEventMapper(context, journal.entries()).eventFor(contactCommand));

@@ -42,6 +42,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.SkippedWork;
 import org.candour.engine.challenges.PanelView;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.contacts.FamilyView;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.SeenSubjects;
@@ -272,6 +273,21 @@ public record CaseView(
   /** Whether the reader may record, change or end a delay of the review. */
   public boolean canDelay(ReviewStatus review) {
     return caller.inBusinessUnit() && review.canBeDelayed();
+  }
+
+  /** Returns the pause in contact with the family, if there is one that the reader may know of. */
+  public Optional<ContactPause> contactPause() {
+    return ContactPause.in(Journal.of(history).asOf(assessment.knownAt()));
+  }
+
+  /** Whether the reader may pause contact with the family, and update parallel proceedings. */
+  public boolean canRecordProceedings() {
+    return caller.inBusinessUnit()
+        && caller.canChangeCases()
+        && toDeclare().isEmpty()
+        && assessment.matter().isEmpty()
+        && assessment.mistake().isEmpty()
+        && erased().isEmpty();
   }
 
   public Optional<Officer> lead() {

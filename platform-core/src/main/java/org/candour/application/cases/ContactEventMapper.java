@@ -11,7 +11,9 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.validation.Journal;
 
 /** Maps commands on contact with the family and practitioners to events. */
 record ContactEventMapper(CommandContext context, List<JournalEntry> journal) {
@@ -56,6 +58,18 @@ record ContactEventMapper(CommandContext context, List<JournalEntry> journal) {
               .findFirst()
               .orElse("");
       return new ContactEvent.PromiseClosed(close.promise(), member, note(close.note()));
+    }
+    if (command instanceof ContactCommand.PauseContact pause) {
+      return new ContactEvent.ContactPaused(
+          pause
+              .since()
+              .or(() -> ContactPause.in(Journal.of(journal)).map(ContactPause::since))
+              .orElse(context.today()),
+          pause.checkOn(),
+          Map.of(ContactFields.PAUSE_ASKED_BY, new Value.Text(pause.askedBy())));
+    }
+    if (command instanceof ContactCommand.ResumeContact) {
+      return new ContactEvent.ContactResumed();
     }
     throw new IllegalArgumentException("No events for " + command.getClass());
   }

@@ -94,4 +94,22 @@ public sealed interface ContactEvent extends JournalEvent {
       return Optional.of(member);
     }
   }
+
+  /**
+   * The family must not be approached. A further such event replaces the details of the open pause.
+   *
+   * @param since when it was asked for, which may be before the referral
+   * @param checkOn when the business unit is to check it. It does not end then
+   */
+  @Stored("contact-paused")
+  record ContactPaused(LocalDate since, LocalDate checkOn, Map<String, Value> answers)
+      implements ContactEvent {
+    public ContactPaused {
+      answers = Map.copyOf(answers);
+    }
+  }
+
+  /** The pause in contact with the family ended. */
+  @Stored("contact-resumed")
+  record ContactResumed() implements ContactEvent {}
 }

@@ -47,6 +47,7 @@ public sealed interface JournalEvent
         PersonEvent,
         PolicyEvent,
         PrivacyEvent,
+        ProceedingsEvent,
         ProposalEvent,
         ProtectionEvent,
         PublicationEvent,

@@ -308,6 +308,9 @@ public sealed interface Owner {
 
   /** A party outside the service, such as a national panel. Users report its responses. */
   record Outside(String name, boolean nationalPanel) implements Owner {
+    /** The words by which a policy says that a notice tells the family. */
+    public static final Outside FAMILY = new Outside("the family");
+
     public Outside(String name) {
       this(name, false);
     }

@@ -24,6 +24,8 @@ public enum Audience {
    * scrutineer, see the entry without its answers.
    */
   CONTACT,
+  /** Full readers of any review, and those who handle contact with the family. */
+  CONTACT_PAUSE,
   /** Full readers, and each agency that the entry names, which does not learn of the others. */
   AGENCY,
   /** Full readers and the step's owner; for a return or a question about it, that agency. */

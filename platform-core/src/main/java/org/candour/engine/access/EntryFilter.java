@@ -163,6 +163,7 @@ final class EntryFilter {
               reads || isShared(event) || wasPresent(event) || isOnReceivedReport(event));
       case ACTION -> action(event);
       case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
+      case CONTACT_PAUSE -> Disclosure.wholeIf(reads || reader.handlesContacts());
       case AUDIT -> audit(journal, journal.get(index));
       case COMMISSIONERS -> commission((CommissionEvent) event, reads);
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));

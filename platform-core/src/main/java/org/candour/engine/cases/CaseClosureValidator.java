@@ -19,6 +19,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -97,6 +98,7 @@ final class CaseClosureValidator {
         || event instanceof LearningEvent
         || event instanceof CommissionEvent
         || event instanceof ContactEvent
+        || event instanceof ProceedingsEvent
         || event instanceof NoteEvent
         || event instanceof LogEvent
         || event instanceof FileEvent

@@ -24,6 +24,7 @@ import org.candour.domain.journal.LeadEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -113,6 +114,8 @@ final class CaseEventValidator {
       CommissionValidator.validate(commissionEvent, context, caseFile, result);
     } else if (event instanceof FamilyEvent familyEvent) {
       FamilyValidator.validate(familyEvent, context, caseFile, result);
+    } else if (event instanceof ProceedingsEvent proceedings) {
+      new ProceedingsValidator(context, result).validate(proceedings);
     } else if (event instanceof ContactEvent contactEvent) {
       ContactValidator.validate(contactEvent, context, caseFile, result);
     } else if (event instanceof PublicationEvent publicationEvent) {

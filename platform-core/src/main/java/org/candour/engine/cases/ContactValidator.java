@@ -24,6 +24,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.Family;
@@ -43,7 +44,9 @@ record ContactValidator(
   static void validate(
       ContactEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     PersonId caller = context.proposal().by().person();
-    if (event instanceof FamilyContactNamed && !context.isBusinessUnit()) {
+    if (ContactPauseValidator.handles(event)) {
+      new ContactPauseValidator(context, result).validate(event);
+    } else if (event instanceof FamilyContactNamed && !context.isBusinessUnit()) {
       result.addViolation(Reason.authority("Only the business unit can name the family contact."));
     } else if (!new ContactHandlers(caseFile, context.assessment(), context.authority())
         .includes(caller)) {
@@ -186,6 +189,10 @@ record ContactValidator(
       refuse("step", "“" + step.step().name() + "” is not recorded for this person.");
       return;
     }
+    // Deciding not to has its reason already.
+    if (!ContactFields.outcomeOf(made).equals(ContactFields.NOT_ATTEMPTED)) {
+      checkPause(step.step());
+    }
     context.checkTiming(step, result);
     context.checkNotBlocked(made.review(), step, "", result);
   }
@@ -199,7 +206,18 @@ record ContactValidator(
     } else if (context.happened().day().isAfter(promise.get().by())) {
       result.flagLate("It was due on " + LondonTime.format(promise.get().by()) + ".");
     }
+    context
+        .assessment()
+        .steps()
+        .map(StepStatus::step)
+        .filter(step -> step.items().isFor(StepItems.ForEach.PROMISE))
+        .findFirst()
+        .ifPresent(this::checkPause);
     requireText(closed, ContactFields.NOTE, "Enter what was done about the promise.");
+  }
+
+  private void checkPause(Step step) {
+    result.addViolation(ContactPause.against(step, context.happened().day(), caseFile.journal()));
   }
 
   private Optional<Contact> person(String id) {

@@ -26,6 +26,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.PublicationEvent;
@@ -112,6 +113,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           LogEvent.ToDoClosed.class,
           LogEvent.ToDoSet.class,
           NoteEvent.CaseNoteAdded.class,
+          ProceedingsEvent.ProceedingsUpdated.class,
           ProgressEvent.StepDatePlanned.class,
           ProgressEvent.DeadlineExtended.class,
           ProgressEvent.NoticeSent.class,
@@ -179,6 +181,11 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           Reason.integrity("place", "Contact details cannot be corrected in the history.")
               .withRemedy("Change them on the family contact page instead."));
     }
+    if (ContactPauseValidator.handles(event)) {
+      return Optional.of(
+          Reason.integrity("place", "A pause in contact cannot be corrected in the history.")
+              .withRemedy("Change or end the pause, or record a new one."));
+    }
     if (event instanceof FurtherReferralEvent && !field.equals(Corrected.WITHDRAWN)) {
       return Optional.of(
           Reason.integrity("field", "A further referral is kept as it was sent.")
@@ -186,6 +193,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
     }
     if ((event instanceof ReturnEvent
             || event instanceof QuestionEvent.QuestionReplied
+            || event instanceof ProceedingsEvent
             || event instanceof DelayEvent)
         && !field.equals(Corrected.WITHDRAWN)) {
       return Optional.of(

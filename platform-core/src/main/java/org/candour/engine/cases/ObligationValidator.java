@@ -23,6 +23,7 @@ import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReturnContent;
 import org.candour.engine.reports.SendingRule;
@@ -63,6 +64,7 @@ final class ObligationValidator {
 
     new StepItemsValidator(context, caseFile, result)
         .validate(stepDone.review(), step, stepDone.answer().orElse(""));
+    result.addViolation(ContactPause.against(step, context.happened().day(), caseFile.journal()));
     validateAnswer(stepDone.answer(), step, result);
     CommissionValidator.checkChoice(step, stepDone.review(), stepDone.answers(), caseFile, result);
     if (step.opens().isPresent()) {

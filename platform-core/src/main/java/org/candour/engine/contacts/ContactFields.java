@@ -2,6 +2,7 @@ package org.candour.engine.contacts;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -23,6 +24,8 @@ public final class ContactFields {
   public static final String SAFETY_WARNING = "safety-warning";
   public static final String DATE_TO_AVOID = "date-to-avoid";
   public static final String LEFT_OUT = "left-out";
+  public static final String SUSPECTED = "suspected";
+  public static final String PAUSE_ASKED_BY = "pause-asked-by";
   public static final String OUTCOME = "outcome";
   public static final String NOTE = "note";
   public static final String PUBLICATION_VIEW = "publication-view";
@@ -44,6 +47,15 @@ public final class ContactFields {
           LEFT_OUT,
           "Reason for leaving them out of all contact",
           "If you give a reason, no further contact with them is owed");
+
+  /**
+   * Read it through {@link Suspicion}. It is recorded like a detail, but is not a way to reach
+   * them.
+   */
+  public static final Field SUSPECTED_FIELD =
+      field(SUSPECTED, "Suspected of causing the harm?", "", FieldKind.YES_NO);
+
+  public static final Field PAUSE_ASKED_BY_FIELD = text(PAUSE_ASKED_BY, "Asked by", "");
 
   public static final List<Field> OF_FAMILY_MEMBER =
       List.of(
@@ -114,10 +126,20 @@ public final class ContactFields {
         : "";
   }
 
+  /** Returns all that can be recorded about a person. */
+  public static List<Field> about(String member) {
+    return Contacts.isPractitioner(member)
+        ? OF_PRACTITIONER
+        : Stream.concat(OF_FAMILY_MEMBER.stream(), Stream.of(SUSPECTED_FIELD)).toList();
+  }
+
   /** Returns the questions that an event can answer. */
   public static List<Field> of(ContactEvent event) {
     if (event instanceof ContactEvent.ContactDetailsRecorded details) {
-      return Contacts.isPractitioner(details.member()) ? OF_PRACTITIONER : OF_FAMILY_MEMBER;
+      return about(details.member());
+    }
+    if (event instanceof ContactEvent.ContactPaused) {
+      return List.of(PAUSE_ASKED_BY_FIELD);
     }
     if (event instanceof ContactEvent.ContactMade made) {
       return Contacts.isPractitioner(made.member())

@@ -72,11 +72,12 @@ public record Contacts(List<Contact> people, List<Contact> children, List<Promis
             .orElse(false)) {
           children.add(added.member());
         }
-      } else if (event instanceof ContactDetailsRecorded recorded) {
+      } else if (event instanceof ContactDetailsRecorded recorded && !isOnlySuspicion(recorded)) {
         listedAt.putIfAbsent(recorded.member(), known.sequence());
         children.remove(recorded.member());
         Map<String, Value> own = details.computeIfAbsent(recorded.member(), id -> new HashMap<>());
         recorded.answers().forEach((id, value) -> own.put(id, value.open()));
+        own.remove(ContactFields.SUSPECTED);
         own.values()
             .removeIf(value -> value instanceof Value.NotKnown || value.displayText().isBlank());
       } else if (event instanceof ContactEvent.ContactMade made
@@ -150,6 +151,13 @@ public record Contacts(List<Contact> people, List<Contact> children, List<Promis
         .filter(subject -> person(subject.id()).isEmpty())
         .forEach(subject -> contact(subject.id(), 0, Map.of(), family).ifPresent(all::add));
     return new Contacts(all, List.of(), promises);
+  }
+
+  /** Saying whether a child or a subject is suspected must not make contact with them owed. */
+  private static boolean isOnlySuspicion(ContactDetailsRecorded recorded) {
+    return recorded.answers().containsKey(ContactFields.SUSPECTED)
+        && ContactFields.OF_FAMILY_MEMBER.stream()
+            .noneMatch(detail -> recorded.answers().containsKey(detail.id()));
   }
 
   private static Optional<Contact> contact(

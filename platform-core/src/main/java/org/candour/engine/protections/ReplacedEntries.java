@@ -46,6 +46,8 @@ final class ReplacedEntries {
       return List.of("step", done.review(), done.step(), done.agency());
     } else if (event instanceof DecisionEvent.DecisionMade made) {
       return List.of("decision", made.review(), made.step());
+    } else if (event instanceof ContactEvent.ContactPaused) {
+      return List.of("pause");
     } else if (event instanceof DelayEvent.DelayStarted delay) {
       return List.of("delay", delay.review(), delay.cause());
     } else if (event instanceof DelayEvent.DelayReviewed delay) {

@@ -235,15 +235,22 @@ public record ReviewAnswers(
         .toList();
   }
 
-  /** Returns the answers about parallel proceedings that no section is drafted from. */
+  /**
+   * Returns the answers about parallel proceedings that no section is drafted from, and then the
+   * business unit's updates.
+   */
   public List<ReviewAnswer> proceedings(ReportTemplate template) {
-    return Stream.concat(framework.facts().values().stream(), review.type().questions())
-        .filter(
-            field -> field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
-        .map(Field::id)
-        .distinct()
-        .filter(id -> !template.draftsFrom(id))
-        .flatMap(id -> to(id, template))
+    Stream<ReviewAnswer> answers =
+        Stream.concat(framework.facts().values().stream(), review.type().questions())
+            .filter(
+                field ->
+                    field.meaning() == Meaning.PROCEEDINGS && field.kind().is(Meaning.Shape.TEXT))
+            .map(Field::id)
+            .distinct()
+            .filter(id -> !template.draftsFrom(id))
+            .flatMap(id -> to(id, template));
+    return Stream.concat(
+            answers, ProceedingsUpdate.in(journal).stream().map(ProceedingsUpdate::asAnswer))
         .toList();
   }
 

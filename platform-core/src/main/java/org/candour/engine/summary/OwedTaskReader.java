@@ -199,7 +199,7 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
       case SEND_PACK, COMMENT -> Optional.empty();
       case CHASE -> undated;
       case ANSWER_CHALLENGE -> Optional.of(Timing.undated(task.timing().since()));
-      case RECHECK, CHECK_FACTS, REVIEW_DELAY, WRITE_SECTION, ANSWER_REQUEST ->
+      case RECHECK, CHECK_FACTS, REVIEW_DELAY, CHECK_PAUSE, WRITE_SECTION, ANSWER_REQUEST ->
           task.lastDay()
               .filter(day -> !task.isTarget())
               .map(day -> Timing.of(Due.endOf(day)))

@@ -49,6 +49,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     JointTasks joint = new JointTasks(assessment);
 
     TaskNeeds needs = new TaskNeeds(assessment);
+    ContactPauseTasks pause = new ContactPauseTasks(caseFile, assessment);
     Map<String, Task> byCode = new LinkedHashMap<>();
     new ChallengeTasks(caseFile, assessment)
         .all().stream()
@@ -73,7 +74,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
                           : task)
               .toList();
       stepTasks.invitation(steps).ifPresent(task -> byCode.put(task.code(), task));
-      new TaskQueue(review, progress, unitPosts(review))
+      new TaskQueue(review, progress, unitPosts(review), pause::holds)
           .arrange(steps)
           .forEach(task -> byCode.putIfAbsent(task.code(), task));
       if (!review.type().isOfCase()
@@ -91,19 +92,26 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
     PlanTasks.timeRequests(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
     QuestionTasks.in(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
     ProtectionTask.of(caseFile, assessment).ifPresent(task -> byCode.put(task.code(), task));
+    pause.check().ifPresent(task -> byCode.put(task.code(), task));
     List<Task> ranked = new ArrayList<>();
     for (Task task : joint.merged(List.copyOf(byCode.values()))) {
+      boolean paused = pause.holds(task);
       boolean awaitsInputs =
-          assessment
-              .review(task.review())
-              .filter(review -> new TaskInputs(review).areMissing(task))
-              .isPresent();
+          paused
+              || assessment
+                  .review(task.review())
+                  .filter(review -> new TaskInputs(review).areMissing(task))
+                  .isPresent();
       ranked.add(
           needs
               .applyTo(task)
               .ranked(
                   new Task.Rank(
-                      ranked.size(), task.rank().queued(), task.rank().followers(), awaitsInputs)));
+                      ranked.size(),
+                      task.rank().queued(),
+                      task.rank().followers(),
+                      awaitsInputs,
+                      paused)));
     }
     return List.copyOf(ranked);
   }

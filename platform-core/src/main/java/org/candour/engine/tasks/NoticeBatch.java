@@ -10,6 +10,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.ContactPause;
 
 /**
  * The notices that one owner has to send because of the same decision. They are one task, done on
@@ -74,6 +75,7 @@ public record NoticeBatch(ReviewStatus review, List<Task> tasks) {
   private boolean isPlainNotice(Step step) {
     return step instanceof Step.Obligation duty
         && !duty.recipients().isEmpty()
+        && !ContactPause.covers(duty)
         && duty.owner() instanceof Owner.HolderOf
         && duty.answers().isEmpty()
         && duty.askedQuestions().isEmpty()

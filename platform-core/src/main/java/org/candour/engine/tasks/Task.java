@@ -65,6 +65,8 @@ public record Task(
     RECHECK,
     ANSWER_CHALLENGE,
     REVIEW_DELAY,
+    /** Asking whether the family must still not be approached. */
+    CHECK_PAUSE,
     SIGN_OFF_REPORT,
     CHANGE_REPORT,
     WRITE_SECTION,
@@ -86,6 +88,7 @@ public record Task(
             ANSWER_QUESTION,
             ANSWER_CHALLENGE,
             REVIEW_DELAY,
+            CHECK_PAUSE,
             SEND_PACK,
             SIGN_OFF_REPORT,
             CHANGE_REPORT,
@@ -270,13 +273,16 @@ public record Task(
    *     case
    * @param followers how many tasks are queued behind it
    * @param awaitsInputs whether what it works on has yet to arrive, so that other work comes first
+   * @param paused whether it is contact with a family who must not be approached. It keeps its
+   *     date, but other work comes first and no one is urged to do it
    */
-  public record Rank(int position, boolean queued, int followers, boolean awaitsInputs) {
+  public record Rank(
+      int position, boolean queued, int followers, boolean awaitsInputs, boolean paused) {
     public static final Rank FIRST = new Rank(0, false, 0);
 
     /** Creates the rank of a task that is ready. */
     public Rank(int position, boolean queued, int followers) {
-      this(position, queued, followers, false);
+      this(position, queued, followers, false, false);
     }
   }
 
@@ -309,6 +315,15 @@ public record Task(
   /** Whether it is to answer an auditor or the national Panel, which nothing else prompts. */
   public boolean answersDisagreement() {
     return kind == Kind.ANSWER_CHALLENGE && step.startsWith(DISAGREEMENT);
+  }
+
+  public boolean isPaused() {
+    return rank.paused();
+  }
+
+  /** Returns its name as a list of tasks shows it. */
+  public String label() {
+    return isPaused() ? "Paused: " + name : name;
   }
 
   public Optional<Instant> dueBefore() {
@@ -402,7 +417,8 @@ public record Task(
   }
 
   public Task unqueued() {
-    return ranked(new Rank(rank.position(), false, rank.followers(), rank.awaitsInputs()));
+    return ranked(
+        new Rank(rank.position(), false, rank.followers(), rank.awaitsInputs(), rank.paused()));
   }
 
   Task ranked(Rank other) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
@@ -22,15 +23,19 @@ import org.candour.engine.progress.ReviewProgress;
  * the case.
  *
  * @param unitPosts the ids of the business unit's posts
+ * @param paused whether a task is contact with a family who must not be approached
  */
-record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitPosts) {
+record TaskQueue(
+    ReviewStatus review, ReviewProgress progress, Set<String> unitPosts, Predicate<Task> paused) {
 
   /** A line of work. */
   private enum Strand {
     STAGES,
     /** Contact with the family and practitioners. */
     PEOPLE,
-    OTHER
+    OTHER,
+    /** Contact that is paused, which must not hide the work with practitioners. */
+    PAUSED
   }
 
   private record Line(String owner, Strand strand) {}
@@ -111,6 +116,9 @@ record TaskQueue(ReviewStatus review, ReviewProgress progress, Set<String> unitP
   }
 
   private Strand strand(Task task) {
+    if (paused.test(task)) {
+      return Strand.PAUSED;
+    }
     StepStatus status = review.step(task.step()).orElseThrow();
     if (status.step().items().concernsContacts()) {
       return Strand.PEOPLE;

@@ -28,6 +28,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LogEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
@@ -49,6 +50,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.reports.ProceedingsUpdate;
 import org.candour.engine.validation.Journal;
 
 /**
@@ -248,6 +250,11 @@ public record CaseEntryFormatter(
                       && earlier.sequence() < entry.sequence())
           .flatMap(earlier -> unlabelledFields(earlier).stream())
           .filter(f -> f.id().equals(correction.field()) && values.containsKey(f.id()))
+          .forEach(fields::add);
+    }
+    if (entry.event() instanceof ProceedingsEvent) {
+      ProceedingsUpdate.FIELDS.stream()
+          .filter(f -> values.containsKey(f.id()))
           .forEach(fields::add);
     }
     if (entry.event() instanceof AuditEvent) {

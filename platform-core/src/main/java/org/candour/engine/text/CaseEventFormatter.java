@@ -20,6 +20,7 @@ import org.candour.domain.journal.LeadEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ProtectionEvent;
@@ -98,6 +99,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof FurtherReferralEvent further) {
       return FurtherReferralFormatter.text(further);
+    }
+    if (event instanceof ProceedingsEvent) {
+      return EntryText.of("Parallel proceedings updated");
     }
     if (event instanceof DelayEvent delay) {
       return DelayEntryFormatter.text(delay);

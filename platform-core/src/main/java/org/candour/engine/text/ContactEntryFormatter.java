@@ -16,6 +16,15 @@ record ContactEntryFormatter(CaseNames names, Journal history) {
     if (event instanceof ContactEvent.FamilyContactNamed named) {
       return EntryText.of("Family contact named", names.people().apply(named.person()) + ".");
     }
+    if (event instanceof ContactEvent.ContactPaused paused) {
+      return EntryText.of(
+          "Contact with the family paused",
+          "Asked for on " + LondonTime.format(paused.since()) + ".",
+          "To be checked on " + LondonTime.format(paused.checkOn()) + ".");
+    }
+    if (event instanceof ContactEvent.ContactResumed) {
+      return EntryText.of("Pause in contact with the family ended");
+    }
     // A reader who is not shown the answers is not told whom they are about.
     return EntryText.of(
         title(event),

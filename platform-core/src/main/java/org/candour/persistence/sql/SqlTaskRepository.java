@@ -45,7 +45,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
   /** A star leaves out the invisible columns. */
   private static final String SELECT =
       "select r.*, r.purpose, r.owner_name, r.rule, r.available_from, r.queued, r.followers, r.awaits_inputs,"
-          + " r.needed_at, r.needed_for, r.national_date";
+          + " r.needed_at, r.needed_for, r.national_date, r.paused";
 
   private static final Comparator<Row> IN_CASE_ORDER =
       Comparator.comparing(Row::caseId).thenComparingInt(row -> row.task().rank().position());

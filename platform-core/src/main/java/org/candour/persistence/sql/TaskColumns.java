@@ -31,6 +31,7 @@ final class TaskColumns {
           "queued",
           "followers",
           "awaits_inputs",
+          "paused",
           "needed_at",
           "needed_for",
           "national_date");
@@ -57,6 +58,7 @@ final class TaskColumns {
         task.rank().queued(),
         task.rank().followers(),
         task.rank().awaitsInputs(),
+        task.isPaused(),
         task.timing().need().map(Task.Need::before).map(SqlTimestamps::forStorage).orElse(null),
         task.timing().need().map(Task.Need::tasks).orElse(0),
         task.isNational());
@@ -107,6 +109,7 @@ final class TaskColumns {
             row.getInt("priority"),
             row.getBoolean("queued"),
             row.getInt("followers"),
-            row.getBoolean("awaits_inputs")));
+            row.getBoolean("awaits_inputs"),
+            row.getBoolean("paused")));
   }
 }

@@ -30,6 +30,7 @@ import org.candour.web.common.challenges.ChallengeList;
  * @param protections the URL of the protections; empty unless the business unit reads text that
  *     others cannot
  * @param guidance the policy's guidance for the work on this page
+ * @param pause the warning that the family must not be approached, for the pages that show it
  */
 public record CaseHeader(
     String reference,
@@ -42,7 +43,8 @@ public record CaseHeader(
     String setAside,
     String protections,
     List<String> guidance,
-    ChallengeList challenges) {
+    ChallengeList challenges,
+    List<ContactPauseWarning> pause) {
 
   /**
    * Builds the header of a page.
@@ -63,7 +65,8 @@ public record CaseHeader(
         view.canSetAsideNow() ? base + "/set-aside" : "",
         ProtectionLinks.ofCase(view),
         StepGuidance.onTab(view, activeTab),
-        ChallengeList.of(view));
+        ChallengeList.of(view),
+        ContactPauseWarning.of(view));
   }
 
   /** Returns a copy that links to the duplicated case, if the user has access to it. */
@@ -84,7 +87,8 @@ public record CaseHeader(
         setAside,
         protections,
         guidance,
-        challenges);
+        challenges,
+        pause);
   }
 
   /** Returns the case's display name, with its reference and the subject's initials. */

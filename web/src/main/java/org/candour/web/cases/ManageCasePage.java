@@ -37,6 +37,20 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
     view.assessment().reviews().stream()
         .filter(view::canDelay)
         .forEach(review -> options.add(delay(view, review)));
+    if (view.canRecordProceedings()) {
+      options.add(
+          new OptionCard(
+              view.contactPause().isPresent()
+                  ? "Change or end the pause in contact"
+                  : "Pause contact with the family",
+              "Record that the police or others have asked you not to approach the family.",
+              ContactPauseWarning.url(view)));
+      options.add(
+          new OptionCard(
+              "Update parallel proceedings",
+              "Say how a police investigation, inquest or court case now stands.",
+              base + "/proceedings"));
+    }
     PanelDisagreementLink.of(view)
         .ifPresent(
             link ->

@@ -12,6 +12,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.Badge;
@@ -80,7 +81,11 @@ public record StepRow(
                             task ->
                                 Badge.listed(
                                     task.dueBefore().orElseThrow(), task.isOverdue(now), now)))
-            .orElseGet(() -> badge(status, first, now)),
+            .orElseGet(
+                () ->
+                    isPaused(view, status)
+                        ? badge(status, first, now).paused()
+                        : badge(status, first, now)),
         actions.others(),
         first.isEmpty()
             ? List.of()
@@ -144,6 +149,12 @@ public record StepRow(
             () ->
                 AwaitedOwners.of(view, review.review(), status.step().id())
                     .map(text -> new Badge(Badge.Look.TRACK, text)));
+  }
+
+  private static boolean isPaused(CaseView view, StepStatus status) {
+    return status.state() == StepStatus.State.OPEN
+        && ContactPause.covers(status.step())
+        && view.contactPause().isPresent();
   }
 
   private static String owner(CaseView view, StepStatus status, List<StepDeadline> open) {

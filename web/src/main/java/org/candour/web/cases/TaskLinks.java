@@ -63,6 +63,7 @@ public record TaskLinks(CaseView view) {
       case ANSWER_REQUEST -> base + "/reviewer";
       case ANSWER_CHALLENGE -> base + "#challenge";
       case REVIEW_DELAY -> DelayCard.url(view, task.review());
+      case CHECK_PAUSE -> ContactPauseWarning.url(view);
       case RELEASE -> ReviewUrls.publication(base, task.review(), task.step());
       case SEND_FACT_CHECK, CHECK_FACTS ->
           ReviewUrls.document(base, task.review(), FactCheckTasks.documentOf(task));

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
@@ -66,6 +67,13 @@ public record Badge(Look look, String text) {
    */
   public static Badge listed(Instant dueBefore, boolean overdue, Instant now) {
     return forTargetOrDeadline(!overdue, dueBefore, now);
+  }
+
+  /** Returns the badge for the same work while it is paused, when it can still be overdue. */
+  public Badge paused() {
+    return look == Look.OVER
+        ? new Badge(look, "Paused, " + Sentence.uncapitalise(text))
+        : new Badge(Look.REST, "Paused");
   }
 
   /** Returns the badge for a running deadline, giving any lateness in the unit of its limit. */

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.api.cases.ContactPauseResponse;
 import org.candour.api.cases.FactResponse;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.reviews.contacts.ContactLetter;
@@ -22,7 +23,8 @@ public record ContactsResponse(
     Optional<PersonId> lead,
     List<ContactResponse> people,
     List<PromiseResponse> promises,
-    List<SignificantDate> significantDates)
+    List<SignificantDate> significantDates,
+    Optional<ContactPauseResponse> pause)
     implements JsonResponse {
 
   /** A family member or practitioner. */
@@ -35,7 +37,10 @@ public record ContactsResponse(
       List<FactResponse> details,
       List<OwedResponse> owed,
       List<LogResponse> log,
-      List<String> letters) {}
+      List<String> letters,
+      Optional<String> suspected,
+      Optional<String> lettersWithheld,
+      Optional<String> letterWarning) {}
 
   /** A step that is owed to a person now. */
   public record OwedResponse(String review, String step, String name) {}
@@ -73,7 +78,8 @@ public record ContactsResponse(
                         promise.isOpen(),
                         promise.outcome().map(Value::displayText)))
             .toList(),
-        view.datesAhead());
+        view.datesAhead(),
+        ContactPauseResponse.in(view.caseView()));
   }
 
   private static ContactResponse person(ContactsView view, Contact person) {
@@ -93,7 +99,21 @@ public record ContactsResponse(
                         step.status().step().taskName()))
             .toList(),
         view.log(person).stream().map(ContactsResponse::contact).toList(),
-        ContactLetter.availableFor(view, person).stream().map(ContactLetter::code).toList());
+        ContactLetter.availableFor(view, person).stream().map(ContactLetter::code).toList(),
+        suspected(view, person),
+        ContactLetter.whyWithheld(view, person),
+        ContactLetter.warning(view, person));
+  }
+
+  private static Optional<String> suspected(ContactsView view, Contact person) {
+    String code =
+        switch (view.suspicion(person)) {
+          case YES -> "yes";
+          case NO -> "no";
+          case NOT_KNOWN, UNANSWERED -> "not-known";
+          case ERASED -> "erased";
+        };
+    return person.isPractitioner() ? Optional.empty() : Optional.of(code);
   }
 
   private static LogResponse contact(KnownEntry known) {

@@ -29,7 +29,7 @@ public record OpenTaskResponse(
         reference,
         JsonResponse.nonEmpty(task.review()),
         task.step(),
-        task.name(),
+        task.label(),
         task.owner().code(),
         task.dueBefore(),
         task.timing().since());

@@ -9,6 +9,7 @@ public sealed interface CaseCommand extends Command
         DecisionCommand,
         DelayCommand,
         FamilyCommand,
+        ProceedingsCommand,
         ProgressCommand,
         ProposalCommand,
         ReviewCommand,

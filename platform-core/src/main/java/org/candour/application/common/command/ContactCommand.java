@@ -63,4 +63,18 @@ public sealed interface ContactCommand extends CaseCommand {
   @Stored("ClosePromise")
   @CommandLabel("Close a promise to the family")
   record ClosePromise(String promise, String note) implements ContactCommand {}
+
+  /**
+   * Records that the family must not be approached, or replaces the details of the open pause.
+   *
+   * @param since when it was asked for; empty for today, or to keep the open pause's date
+   */
+  @Stored("PauseContact")
+  @CommandLabel("Pause contact with the family")
+  record PauseContact(String askedBy, Optional<LocalDate> since, LocalDate checkOn)
+      implements ContactCommand {}
+
+  @Stored("ResumeContact")
+  @CommandLabel("End a pause in contact with the family")
+  record ResumeContact() implements ContactCommand {}
 }

@@ -15,6 +15,7 @@ import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.CommissionEvent.ReviewerRemoved;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ContactEvent.ContactDetailsRecorded;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FamilyEvent.FamilyMemberChanged;
@@ -49,7 +50,8 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
           FamilyFields.DO_NOT_CONTACT,
           ContactFields.SAFETY_WARNING,
           FamilyFields.HIDE_ADDRESS,
-          ContactFields.LEFT_OUT);
+          ContactFields.LEFT_OUT,
+          ContactFields.SUSPECTED);
 
   private static final Map<String, Function<JournalEvent, List<Protection>>> BY_KIND =
       Map.ofEntries(
@@ -89,6 +91,8 @@ public record Protection(List<Object> key, boolean lifted, JournalEvent event) {
                           List.of("conflict", event.reference(), event.person()),
                           !event.conflicted(),
                           event))),
+          kind(ContactEvent.ContactPaused.class, event -> set(event, "pause")),
+          kind(ContactEvent.ContactResumed.class, event -> lift(event, "pause")),
           kind(Corrected.class, Protection::ofWithdrawal),
           kind(
               RelativeAdded.class,

@@ -17,6 +17,7 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Paper;
 import org.candour.engine.assessment.DeathHistory;
@@ -26,6 +27,7 @@ import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.reports.Attribution;
+import org.candour.engine.reports.ProceedingsUpdate;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
@@ -86,6 +88,11 @@ final class QuotedAnswers {
       }
     }
     return rows;
+  }
+
+  /** Returns every answer about proceedings that says something, oldest first. */
+  List<Quoted> proceedings() {
+    return answers(Meaning.PROCEEDINGS).stream().filter(QuotedAnswers::isGiven).toList();
   }
 
   private AnswerLayout layout() {
@@ -154,6 +161,17 @@ final class QuotedAnswers {
             .forEach(
                 field ->
                     all.add(quoted(field, unanswered(entry, field), 0, new Attribution("", ""))));
+      } else if (entry.event() instanceof ProceedingsEvent && meaning == Meaning.PROCEEDINGS) {
+        ProceedingsUpdate.of(entry)
+            .map(ProceedingsUpdate::asAnswer)
+            .map(
+                update ->
+                    quoted(
+                        update.field(),
+                        update.value(),
+                        entry.sequence(),
+                        Attribution.of(update.source(), entry, update.field().id(), entries)))
+            .ifPresent(all::add);
       } else if (entry.event() instanceof StepDone done && meaning != Meaning.ACCOUNT) {
         String source =
             done.agency()
@@ -183,6 +201,20 @@ final class QuotedAnswers {
 
   private static Quoted quoted(Field field, Value value, long sequence, Attribution source) {
     return new Quoted(field, value.open(), field.fullText(value), sequence, source);
+  }
+
+  /** Returns an entry's answer to a question, if it says something. */
+  static Optional<Quoted> given(
+      Field field, KnownEntry entry, String source, List<KnownEntry> journal) {
+    return Optional.ofNullable(entry.event().answers().get(field.id()))
+        .map(
+            value ->
+                quoted(
+                    field,
+                    value,
+                    entry.sequence(),
+                    Attribution.of(source, entry, field.id(), journal)))
+        .filter(QuotedAnswers::isGiven);
   }
 
   private boolean isFact(Field field) {

@@ -74,6 +74,7 @@ record ReviewPartsBuilder(
         .forEach(parts::add);
     new ProposalsPart(snapshot).part().ifPresent(parts::add);
     parts.addAll(new FamilyViewParts(snapshot).all());
+    parts.addAll(new ProceedingsParts(snapshot).all());
     parts.addAll(new ReplyParts(snapshot).all());
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();

@@ -152,10 +152,12 @@ public record AssignmentNotifier(
 
   /**
    * Whether a task is announced by the general email. Tasks on documents have emails of their own,
-   * and the policy says who is told that a return is overdue.
+   * and the policy says who is told that a return is overdue. No email urges contact that is
+   * paused.
    */
   public static boolean isEmailed(Task task, Instant now) {
     return task.isCurrent(now)
+        && !task.isPaused()
         && (task.kind().isStep() || task.kind().isForAgency() || task.answersDisagreement())
         && task.kind() != Task.Kind.CHASE;
   }

@@ -12,6 +12,7 @@ import org.candour.engine.PeopleEngine;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewName;
 
@@ -104,7 +105,7 @@ record PolicyRecipientMailRenderer(
 
   private Optional<MailItem> overdueTask() {
     return PendingTask.in(loaded.assessment()).stream()
-        .filter(task -> task.code().equals(row.about()))
+        .filter(task -> task.code().equals(row.about()) && !isPaused(task))
         .findFirst()
         .flatMap(
             task ->
@@ -117,6 +118,15 @@ record PolicyRecipientMailRenderer(
                                 task.owner().displayText(),
                                 day,
                                 caseLink("Open the case"))));
+  }
+
+  private boolean isPaused(PendingTask task) {
+    return loaded
+            .assessment()
+            .stepDefinition(task.review(), task.step())
+            .filter(ContactPause::covers)
+            .isPresent()
+        && ContactPause.in(loaded.caseFile().journal()).isPresent();
   }
 
   /** Words an overdue action by number and owner only, without its text. */

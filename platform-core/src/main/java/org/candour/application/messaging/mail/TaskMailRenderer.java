@@ -72,6 +72,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   /** Whether it is a reminder from the business unit of a task that has no general email. */
   private boolean isOnlyChased(OutboxRow row, Task task, CaseTasks tasks) {
     return MailKind.of(row.kind()) == MailKind.REMINDED
+        && !task.isPaused()
         && !AssignmentNotifier.isEmailed(task, context.now())
         && tasks.assessment().review(task.review()).isPresent();
   }

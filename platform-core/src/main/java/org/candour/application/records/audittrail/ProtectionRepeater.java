@@ -172,6 +172,7 @@ final class ProtectionRepeater {
     } else if (event instanceof ReturnRestricted restriction) {
       restrict(restriction);
     } else if (event instanceof FamilyMemberChanged
+        || event.answers().containsKey(ContactFields.SUSPECTED)
         || event.answers().containsKey(FamilyFields.HIDE_ADDRESS)) {
       repeated.add(event);
     } else if (event instanceof ContactDetailsRecorded details) {

@@ -13,12 +13,14 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.SubjectAnswers;
 import org.candour.application.cases.family.SubjectStorage;
+import org.candour.application.common.request.CommandContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent;
@@ -28,6 +30,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.NoteEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ProtectionEvent;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
 import org.candour.domain.journal.ReportEvent;
@@ -213,6 +216,17 @@ final class CaseTopics {
     if (unitLog.includes(original)) {
       topics.add(unitLogTopic(original));
     }
+    if (original.event() instanceof ContactEvent.ContactPaused
+        || original.event() instanceof ContactEvent.ContactResumed) {
+      topics.add(Topic.warning("pause", "A request not to approach the family", "the case"));
+    }
+    if (original.event() instanceof ProceedingsEvent) {
+      topics.add(
+          Topic.warning(
+              original.sequence() + "-proceedings",
+              "Update on parallel proceedings",
+              "entry " + original.sequence()));
+    }
     if (original.event() instanceof ProtectionEvent) {
       long sequence = original.sequence();
       topics.add(
@@ -287,7 +301,7 @@ final class CaseTopics {
       return ofQuestion(entry, field, personId(entry).map(people::get), true);
     }
     if (personId(entry).isPresent()) {
-      return QuestionTopics.isWarning(field)
+      return QuestionTopics.isWarning(field) || explainsContact(event, field)
           ? Optional.of(Topic.warning(entry.sequence() + "-" + field.id(), field.label(), where))
           : personId(entry)
               .filter(id -> QuestionTopics.locates(field))
@@ -333,6 +347,17 @@ final class CaseTopics {
             || event instanceof ReviewEvent.FactsRecorded
             || event instanceof FurtherReferralEvent;
     return ofQuestion(entry, field, subject, atReferral);
+  }
+
+  /**
+   * The reason for not contacting a person, or for doing so against the procedure, is likely to
+   * repeat an allegation or a request from the police.
+   */
+  private static boolean explainsContact(JournalEvent event, Field field) {
+    return event instanceof ContactEvent
+        && (field.id().equals(CommandContext.WHY)
+            || (field.id().equals(ContactFields.NOTE)
+                && ContactFields.outcomeOf(event).equals(ContactFields.NOT_ATTEMPTED)));
   }
 
   private Optional<Topic> ofQuestion(

@@ -24,6 +24,7 @@ final class QuestionTopics {
       Set.of(
           ContactFields.SAFETY_WARNING,
           ContactFields.LEFT_OUT,
+          ContactFields.SUSPECTED,
           FamilyFields.DO_NOT_CONTACT,
           FamilyFields.HIDE_ADDRESS);
 

@@ -19,6 +19,8 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.SignificantDate;
 import org.candour.engine.contacts.StepContacts;
+import org.candour.engine.contacts.Suspicion;
+import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.Relatives;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -95,6 +97,29 @@ public record ContactsView(
         .member(person.id())
         .filter(new Relatives(caseView.family())::needsAsking)
         .isPresent();
+  }
+
+  public Suspicion suspicion(Contact person) {
+    return Suspicion.of(Journal.of(caseView.history()), person.id());
+  }
+
+  public boolean isSuspect(Contact person) {
+    return suspicion(person) == Suspicion.YES;
+  }
+
+  /**
+   * Whether it matters to a letter that no one has said whether a person is suspected. The only
+   * subject of a review is written to about themselves, so is not asked about.
+   */
+  public boolean lacksSuspicionAnswer(Contact person) {
+    List<FamilyMember> subjects = caseView.family().subjects();
+    boolean onlySubject = subjects.size() == 1 && subjects.get(0).id().equals(person.id());
+    return suspicion(person) == Suspicion.UNANSWERED && !person.isPractitioner() && !onlySubject;
+  }
+
+  /** Whether a person is one of a family who must not be approached. */
+  public boolean isPaused(Contact person) {
+    return !person.isPractitioner() && caseView.contactPause().isPresent();
   }
 
   /** Returns every contact with a person, newest first. */

@@ -150,6 +150,13 @@ final class ChaseHandler {
                   TASKS, "Candour does not email outside bodies, so no reminder has been sent.")
               .withRemedy("Contact them yourself, and record a call."));
     }
+    if (items.stream().anyMatch(item -> item.task().isPaused())) {
+      throw RollbackException.refused(
+          Reason.integrity(
+                  TASKS,
+                  "A task that you selected is paused, because the family must not be approached.")
+              .withRemedy("Send the reminder without that task."));
+    }
     boolean sends = command.mailServer() && !SandboxId.isSandbox(context.partnership());
     List<WaitingItem> chased = new ArrayList<>();
     for (WaitingItem item : items) {

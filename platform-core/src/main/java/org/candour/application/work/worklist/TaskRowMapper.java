@@ -80,7 +80,7 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
 
     return new ListedTask(
         Kind.WORK,
-        task.name(),
+        task.label(),
         reference,
         subject,
         String.join(". ", notes),

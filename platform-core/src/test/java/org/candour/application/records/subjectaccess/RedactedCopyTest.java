@@ -36,6 +36,7 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
+import org.candour.application.common.command.ProceedingsCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
@@ -184,6 +185,35 @@ class RedactedCopyTest {
                 Map.of("name", text("Priya Nandra"), "email", text("visitor@example.org"))))
         .forEach(family::execute);
     return family;
+  }
+
+  @Test
+  void leaves_out_an_allegation_even_for_the_suspect(TestStore db) {
+    SearchScenario at = SearchScenario.on(db);
+    Siblings family = Siblings.in(at.panel(), Northshire.FIRST, at.reference());
+    String dean = "relative-2";
+    Stream.of(
+            new FamilyCommand.AddRelative(Map.of("name", text("Dean Hartwell"))),
+            new ContactCommand.ChangeContactDetails(
+                dean, Map.of("suspected", new Value.YesNo(true), "language", text("Large print"))),
+            new ContactCommand.PauseContact(
+                "DI Okoro", Optional.empty(), LondonTime.dayOf(TestStore.NOW).plusDays(30)),
+            new ProceedingsCommand.UpdateProceedings(
+                "Police investigation",
+                "Dean Hartwell was arrested.",
+                Optional.empty(),
+                Optional.empty()),
+            new ContactCommand.ResumeContact())
+        .forEach(family::execute);
+    Request request = request(family, "Dean Hartwell");
+    String[] kept = {
+      "Suspected", "Okoro", "family paused", "Pause in contact", "arrested", "Police investigation"
+    };
+
+    assertThat(request.full(at)).contains(kept);
+    assertThat(request.copy(request.selection(Optional.of(dean), Map.of())))
+        .contains("Large print")
+        .doesNotContain(kept);
   }
 
   @Test

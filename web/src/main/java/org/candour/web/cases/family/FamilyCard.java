@@ -14,12 +14,16 @@ import org.candour.engine.family.FamilyMember;
 public record FamilyCard(List<FamilyMemberView> relatives, int more, String url, String addUrl) {
   private static final int SHOWN = 5;
 
-  /** Lists the household first. Anyone who must not be contacted is always shown. */
+  /** Lists the household first. A suspect, or anyone who must not be contacted, is always shown. */
   public static FamilyCard of(CaseView view) {
     List<FamilyMember> all = view.family().householdFirst();
     List<FamilyMemberView> shown =
         IntStream.range(0, all.size())
-            .filter(index -> index < SHOWN || all.get(index).doNotContact())
+            .filter(
+                index ->
+                    index < SHOWN
+                        || all.get(index).doNotContact()
+                        || FamilyMemberView.isSuspect(view, all.get(index)))
             .mapToObj(index -> FamilyMemberView.of(view, all.get(index)))
             .toList();
     return new FamilyCard(

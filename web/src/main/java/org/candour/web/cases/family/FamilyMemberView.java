@@ -12,6 +12,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.contacts.Suspicion;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -38,6 +39,7 @@ public record FamilyMemberView(
     boolean removable,
     boolean doNotContact,
     boolean safetyWarning,
+    boolean suspect,
     List<AnswerLine> details,
     String url) {
   /** Builds the view of a member, with the details that the user can see. */
@@ -58,6 +60,7 @@ public record FamilyMemberView(
         family.canRemove(member),
         member.doNotContact(),
         hasSafetyWarning(view, member),
+        isSuspect(view, member),
         details(family, member, isAddressHidden(view, member)),
         FamilyPage.url(view) + Urls.of("members", member.id()));
   }
@@ -72,6 +75,16 @@ public record FamilyMemberView(
         .reduce((earlier, later) -> later)
         .filter(value -> value.open() instanceof Value.Text text && !text.text().isBlank())
         .isPresent();
+  }
+
+  /**
+   * Only those who handle family contact have the answer. A former one keeps what they wrote, so is
+   * not shown an allegation that has since been withdrawn.
+   */
+  static boolean isSuspect(CaseView view, FamilyMember member) {
+    Journal journal = Journal.of(view.history());
+    return Suspicion.of(journal, member.id()) == Suspicion.YES
+        && Suspicion.of(journal.whole(), member.id()) == Suspicion.YES;
   }
 
   /** Other readers are not told, because it could point to a safety warning. */

@@ -85,6 +85,7 @@ public record CaseOverviewBuilder(
                         .section(review, step)
                         .only(row -> !row.isClosed() && !isChased(review, step, row)))
             .toList(),
+        ProceedingsCard.of(view()),
         FamilyCard.of(view()),
         SubjectCards.of(view(), head.base(), contacts).stream().toList(),
         MeetingLine.next(view(), now()),
@@ -216,7 +217,7 @@ public record CaseOverviewBuilder(
                 new CasePage.Awaited(
                     task.waitingFor(
                         all.stream().filter(other -> other.task().isSameWorkAs(task)).count()),
-                    task.name(),
+                    task.label(),
                     OverviewTask.due(task, view())));
   }
 

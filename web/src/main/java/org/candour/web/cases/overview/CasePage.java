@@ -37,6 +37,7 @@ public record CasePage(
     String nationalDeadline,
     List<ReferralSummary> referral,
     List<ReturnsPage.Section> returns,
+    ProceedingsCard proceedings,
     FamilyCard family,
     List<SubjectCards> subjects,
     List<MeetingLine> meeting,

@@ -21,7 +21,8 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
   private static final int SHOWN = 5;
 
   /** One relative. A subject's card gives any safety warning in place of the progress. */
-  public record Relative(String name, String relationship, String progress, String warning) {
+  public record Relative(
+      String name, String relationship, String progress, String warning, boolean suspect) {
     static Relative of(ContactsView view, Contact person, String relationship) {
       return new Relative(
           person.name(),
@@ -30,16 +31,21 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
               .detail(ContactFields.SAFETY_WARNING)
               .filter(warning -> view.caseView().family().hasSeveralSubjects())
               .orElseGet(() -> FamilyContactCard.progress(view, person)),
-          ContactLine.warning(person));
+          ContactLine.warning(person),
+          view.isSuspect(person));
     }
   }
 
-  /** Anyone with a warning is always shown. Empty if no relative is recorded. */
+  /** A suspect, or anyone with a warning, is always shown. Empty if no relative is recorded. */
   static Optional<FamilyContactCard> of(ContactsView view) {
     List<Contact> all = view.contacts().in(StepItems.ForEach.FAMILY_MEMBER);
     List<Relative> shown =
         all.stream()
-            .filter(person -> all.indexOf(person) < SHOWN || !ContactLine.warning(person).isEmpty())
+            .filter(
+                person ->
+                    all.indexOf(person) < SHOWN
+                        || !ContactLine.warning(person).isEmpty()
+                        || view.isSuspect(person))
             .map(person -> Relative.of(view, person, Sentence.uncapitalise(person.description())))
             .toList();
     return all.isEmpty()
@@ -61,7 +67,7 @@ public record FamilyContactCard(List<Relative> relatives, int more) {
     if (person.isLeftOut()) {
       return "Left out, with a reason";
     }
-    String yet = person.doNotContact() || !log.isEmpty() ? "" : " yet";
+    String yet = person.doNotContact() || view.isSuspect(person) || !log.isEmpty() ? "" : " yet";
     return tried ? "Could not be reached" : "Not contacted" + yet;
   }
 }

@@ -107,6 +107,9 @@ public record OverviewTask(
         .isPresent()) {
       return "Book a meeting";
     }
+    if (row.task().filter(Task::isPaused).isPresent()) {
+      return "Open this task";
+    }
     String name = row.listed().name();
     return name.length() <= LONGEST_BUTTON ? name : "Start this task";
   }

@@ -31,6 +31,7 @@ public record SubjectCards(
       String name,
       String href,
       String warning,
+      boolean suspect,
       List<AnswerLine> dates,
       List<FamilyContactCard.Relative> relatives) {}
 
@@ -49,6 +50,7 @@ public record SubjectCards(
               line(contacts, member, "")
                   .map(FamilyContactCard.Relative::warning)
                   .orElse(member.doNotContact() ? "Do not contact" : ""),
+              line(contacts, member, "").filter(FamilyContactCard.Relative::suspect).isPresent(),
               dates(subject),
               relatives.of(member).stream()
                   .filter(relative -> !view.family().isAnySubject(relative.member()))

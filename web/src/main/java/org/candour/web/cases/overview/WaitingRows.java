@@ -45,7 +45,7 @@ record WaitingRows(CaseView view) {
   }
 
   private String what(Task task) {
-    String name = task.kind() == Task.Kind.RECORD_REPLY ? WaitingLine.OUTSIDE_REPLY : task.name();
+    String name = task.kind() == Task.Kind.RECORD_REPLY ? WaitingLine.OUTSIDE_REPLY : task.label();
     return name + SubjectView.about(task, view).map(". "::concat).orElse("");
   }
 

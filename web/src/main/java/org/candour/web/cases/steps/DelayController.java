@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.DelayCommand;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.DelayEvent;
@@ -20,6 +21,7 @@ import org.candour.engine.progress.ReviewName;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.cases.DelayCard;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
@@ -49,7 +51,13 @@ public class DelayController extends AbstractTaskController {
       Control.date("ended", "The end of the delay").required("Enter the date the delay ended");
 
   public record View(
-      String caption, String title, String action, String back, boolean open, List<Option> kinds) {}
+      String caption,
+      String title,
+      String action,
+      String back,
+      boolean open,
+      List<Option> kinds,
+      List<ContactPauseWarning> pause) {}
 
   @GET
   public Response form() {
@@ -66,7 +74,7 @@ public class DelayController extends AbstractTaskController {
                 .save(
                     sent,
                     (data, options) ->
-                        caseService.execute(user(), reference, command(review, data), options),
+                        caseService.executeAll(user(), reference, commands(review, data), options),
                     overview(view, review),
                     FlashMessage.RECORDED));
   }
@@ -93,6 +101,18 @@ public class DelayController extends AbstractTaskController {
                     FlashMessage.RECORDED));
   }
 
+  /** The delay comes last, because the last command names the operation. */
+  static List<CaseCommand> commands(String review, FormData data) {
+    return pauses(data)
+        ? List.of(ContactPauseForm.command(data), command(review, data))
+        : List.of(command(review, data));
+  }
+
+  /** An answer counts as a tick, so that it is not lost. */
+  private static boolean pauses(FormData data) {
+    return data.is("pause", "yes") || !data.text(ContactPauseForm.ASKED_BY.name()).isEmpty();
+  }
+
   /** The form says which it meant, so that a second new delay cannot overwrite the first. */
   static DelayCommand command(String review, FormData data) {
     return data.is("do", "review")
@@ -104,12 +124,16 @@ public class DelayController extends AbstractTaskController {
 
   static FormFlow flow(CaseView view, String id) {
     ReviewStatus review = reviewIn(view, id);
-    return page(
-            view,
-            review,
-            "cases/delay.vm",
-            review.delay().isPresent() ? "Review the delay" : "Record a delay")
+    return ContactPauseForm.withRefusals(
+            page(
+                view,
+                review,
+                "cases/delay.vm",
+                review.delay().isPresent() ? "Review the delay" : "Record a delay"))
         .controls(CAUSE, REASON, SINCE, REVIEW_BY)
+        .controls(
+            ContactPauseForm.ASKED_BY.onlyIf(DelayController::pauses),
+            ContactPauseForm.CHECK_ON.onlyIf(DelayController::pauses))
         .refusalAt("reviewBy", REVIEW_BY.name())
         .editing(
             review
@@ -145,7 +169,8 @@ public class DelayController extends AbstractTaskController {
             review.delay().isPresent(),
             Stream.of(DelayKind.values())
                 .map(kind -> new Option(kind.name(), kind.label()))
-                .toList());
+                .toList(),
+            ContactPauseWarning.of(view));
     return FormFlow.of(template, CaseHeader.subpage(view, title), form -> page);
   }
 

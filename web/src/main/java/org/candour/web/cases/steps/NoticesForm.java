@@ -9,6 +9,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
@@ -40,7 +41,8 @@ record NoticesForm(
                     CaseHeader.name(view),
                     url(target.step(), target.act()),
                     caseUrl(),
-                    notices.stream().map(this::describe).toList()))
+                    notices.stream().map(this::describe).toList(),
+                    ContactPauseWarning.beside(view, notices.stream().map(this::stepOf))))
         .controls(
             notices.stream()
                 .map(
@@ -66,8 +68,12 @@ record NoticesForm(
         .toList();
   }
 
+  private Step stepOf(NoticeView notice) {
+    return view.assessment().stepDefinition(notice.review(), notice.step()).orElseThrow();
+  }
+
   private NoticesPage.Notice describe(NoticeView notice) {
-    Step step = view.assessment().stepDefinition(notice.review(), notice.step()).orElseThrow();
+    Step step = stepOf(notice);
     List<String> hint = new ArrayList<>(step.labels().guidance());
     List<String> manual = new ArrayList<>(notice.manualRecipients());
     if (canEmail(notice)) {
@@ -118,7 +124,12 @@ record NoticesForm(
   }
 
   /** View model of the page on which the notices of one decision are sent together. */
-  public record NoticesPage(String caseTitle, String action, String back, List<Notice> notices) {
+  public record NoticesPage(
+      String caseTitle,
+      String action,
+      String back,
+      List<Notice> notices,
+      List<ContactPauseWarning> pause) {
     /**
      * One notice, with the ways to deal with it.
      *

@@ -37,6 +37,7 @@ import org.candour.engine.meetings.HandoverContent;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseIdentity;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;
@@ -232,7 +233,8 @@ final class StepForm {
             ? List.of()
             : view.familyViews(target.review()),
         ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
-        CaseHeader.scrutinyReportUrl(view));
+        CaseHeader.scrutinyReportUrl(view),
+        ContactPauseWarning.beside(view, Stream.of(step)));
   }
 
   /** One response to several reviews' decisions needs each in view, under its review's name. */

@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.form.Option;
 import org.candour.web.cases.CaseIdentity;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;
@@ -89,7 +90,8 @@ public record StepPage(
       List<PlanSummary> plan,
       List<String> familyViews,
       List<ReportSummary> reports,
-      String scrutinyReportHref) {}
+      String scrutinyReportHref,
+      List<ContactPauseWarning> pause) {}
 
   /** The choice between the action's options. */
   public record Choice(String legend, List<OptionView> options) {}

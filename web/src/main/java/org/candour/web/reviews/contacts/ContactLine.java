@@ -1,9 +1,11 @@
 package org.candour.web.reviews.contacts;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
+import org.candour.web.cases.ContactPauseWarning;
 
 /**
  * A person in a list, with the next contact that is owed to them.
@@ -13,7 +15,13 @@ import org.candour.engine.contacts.ContactFields;
  * @param nextUrl where to record it; empty if none is owed
  */
 public record ContactLine(
-    String name, String description, String url, String warning, String next, String nextUrl) {
+    String name,
+    String description,
+    String url,
+    String warning,
+    boolean suspect,
+    String next,
+    String nextUrl) {
 
   static ContactLine of(ContactsView view, Contact person) {
     String url = ContactUrls.person(view, person.id());
@@ -27,7 +35,13 @@ public record ContactLine(
               : "Not contacted";
       nextUrl = url + "/details";
     } else if (owed.isPresent()) {
-      next = ContactsPage.stepName(view, owed.get());
+      String step = ContactsPage.stepName(view, owed.get());
+      next =
+          switch (OwedContact.to(view, person)) {
+            case CONTACT, REASON -> step;
+            case DECISION -> OwedContact.DECIDE;
+            case PAUSED -> "Paused: " + step;
+          };
       nextUrl = ContactUrls.step(view, person, owed.get());
     }
     if (person.doNotContact() && !nextUrl.isEmpty()) {
@@ -38,6 +52,7 @@ public record ContactLine(
         person.description(),
         url,
         warning(person),
+        view.isSuspect(person),
         next,
         view.isEditable() ? nextUrl : "");
   }
@@ -48,6 +63,11 @@ public record ContactLine(
       return "Do not contact";
     }
     return person.detail(ContactFields.SAFETY_WARNING).isPresent() ? "Safety warning" : "";
+  }
+
+  /** Returns the warning that the family must not be approached, unless this is a practitioner. */
+  static List<ContactPauseWarning> pause(ContactsView view, Contact person) {
+    return view.isPaused(person) ? ContactPauseWarning.of(view.caseView()) : List.of();
   }
 
   static String title(Contact person) {

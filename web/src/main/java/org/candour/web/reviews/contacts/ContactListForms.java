@@ -12,6 +12,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Promise;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
@@ -25,7 +26,7 @@ record ContactListForms(ContactsView view) {
 
   public record LeadView(FormFrame frame, List<Option> candidates) {}
 
-  public record ClosingView(FormFrame frame, String promise) {}
+  public record ClosingView(FormFrame frame, String promise, List<ContactPauseWarning> pause) {}
 
   FormFlow leadFlow() {
     FormFrame frame = frame("Name the family contact", back() + "/lead");
@@ -45,7 +46,9 @@ record ContactListForms(ContactsView view) {
 
   FormFlow closingFlow(Promise promise) {
     FormFrame frame = frame("Close a promise", ContactUrls.promise(view, promise));
-    ClosingView closing = new ClosingView(frame, promise.text().displayText());
+    ClosingView closing =
+        new ClosingView(
+            frame, promise.text().displayText(), ContactPauseWarning.of(view.caseView()));
     return FormFlow.of("contacts/close-promise.vm", layout(frame), form -> closing)
         .controls(NOTE)
         .acceptingPastEvent();

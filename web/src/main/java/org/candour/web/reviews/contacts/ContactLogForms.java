@@ -14,6 +14,7 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -42,7 +43,9 @@ record ContactLogForms(ContactsView view, Contact person) {
       boolean doNotContact,
       boolean ofFamily,
       List<Option> outcomes,
-      String onlyBy) {}
+      String onlyBy,
+      boolean suspect,
+      List<ContactPauseWarning> pause) {}
 
   FormFlow stepFlow(ContactsView.StepProgress step) {
     String heading =
@@ -106,6 +109,8 @@ record ContactLogForms(ContactsView view, Contact person) {
             person.doNotContact(),
             !person.isPractitioner(),
             ContactFields.OUTCOME_FIELD.options(),
-            onlyBy));
+            onlyBy,
+            view.isSuspect(person),
+            ContactLine.pause(view, person)));
   }
 }

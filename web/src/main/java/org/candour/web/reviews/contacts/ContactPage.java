@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.reviews.contacts.ContactLetter;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
@@ -17,7 +16,6 @@ import org.candour.engine.family.FamilyFields;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
-import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -26,6 +24,7 @@ import org.candour.web.common.form.AnswerLine;
  *
  * @param url the page's URL; its forms are below it
  * @param warnings what to know before making contact
+ * @param suspected the answer on whether they are suspected of causing the harm
  * @param relationshipUrl where to say whose relative they are; empty if the user cannot
  */
 public record ContactPage(
@@ -40,7 +39,9 @@ public record ContactPage(
     List<AnswerLine> details,
     List<StepLine> steps,
     List<PromiseLine> promises,
-    List<Link> letters,
+    boolean suspect,
+    String suspected,
+    LetterLinks letters,
     boolean needsRelationship,
     String relationshipUrl,
     List<LogLine> log) {
@@ -88,9 +89,9 @@ public record ContactPage(
             .toList(),
         view.stepsFor(person).stream().map(step -> line(view, person, step)).toList(),
         PromiseLine.of(view, promise -> promise.member().equals(person.id())),
-        ContactLetter.availableFor(view, person).stream()
-            .map(letter -> Link.to(letter.title(), url + Urls.of("letters", letter.code())))
-            .toList(),
+        view.isSuspect(person),
+        SuspicionForm.label(view.suspicion(person)),
+        LetterLinks.of(view, person),
         view.needsRelationship(person),
         view.canManage()
             ? CaseHeader.url(view.caseView()) + Urls.of("family", "members", person.id())
@@ -98,13 +99,20 @@ public record ContactPage(
         view.log(person).stream().map(known -> line(view, known)).toList());
   }
 
-  private static Badge outstanding(Contact person, ContactsView.StepProgress step) {
+  private static Badge outstanding(
+      ContactsView view, Contact person, ContactsView.StepProgress step) {
     if (!step.progress().isOwed(person)) {
       return new Badge(Badge.Look.REST, person.isIncluded() ? "Not needed" : "Not started");
     }
-    return step.status().state() == StepStatus.State.WAITS
-        ? new Badge(Badge.Look.REST, "Cannot start yet")
-        : new Badge(Badge.Look.TRACK, person.doNotContact() ? "Reason needed" : "Owed");
+    if (step.status().state() == StepStatus.State.WAITS) {
+      return new Badge(Badge.Look.REST, "Cannot start yet");
+    }
+    return switch (OwedContact.to(view, person)) {
+      case CONTACT -> new Badge(Badge.Look.TRACK, "Owed");
+      case REASON -> new Badge(Badge.Look.TRACK, "Reason needed");
+      case DECISION -> new Badge(Badge.Look.TRACK, OwedContact.DECIDE);
+      case PAUSED -> new Badge(Badge.Look.REST, "Paused");
+    };
   }
 
   private static StepLine line(ContactsView view, Contact person, ContactsView.StepProgress step) {
@@ -117,7 +125,7 @@ public record ContactPage(
                     new Badge(
                         Badge.Look.DONE,
                         outcome(known) + ", " + LondonTime.format(known.happened().day())))
-            .orElseGet(() -> outstanding(person, step)),
+            .orElseGet(() -> outstanding(view, person, step)),
         view.isEditable() && !person.isLeftOut() ? ContactUrls.step(view, person, step) : "");
   }
 

@@ -159,6 +159,24 @@ public class ContactsController extends AbstractTaskController {
   }
 
   @GET
+  @Path("people/{member}/suspect")
+  public Response suspicionForm(@PathParam("member") String member) {
+    return suspicionOf(openToChange(), member).flow().show();
+  }
+
+  @POST
+  @Path("people/{member}/suspect")
+  public Response answerSuspicion(@PathParam("member") String member, FormData sent) {
+    SuspicionForm form = suspicionOf(openToChange(), member);
+    return form.flow()
+        .save(
+            sent,
+            (data, options) -> caseService.execute(user(), reference, form.command(data), options),
+            form.back(),
+            FlashMessage.RECORDED);
+  }
+
+  @GET
   @Path("promises/{promise}")
   public Response closePromiseForm(@PathParam("promise") String id) {
     ContactsView view = openToChange();
@@ -190,6 +208,12 @@ public class ContactsController extends AbstractTaskController {
 
   private static FamilyContactDetailsForm detailsForm(ContactsView view, String member) {
     return new FamilyContactDetailsForm(view, listedPerson(view, member));
+  }
+
+  private static SuspicionForm suspicionOf(ContactsView view, String member) {
+    Contact person = listedPerson(view, member);
+    require(!person.isPractitioner());
+    return new SuspicionForm(view, person);
   }
 
   private static FormFlow stepFlow(ContactLogForms forms, ReviewStepKey key) {

@@ -2,15 +2,17 @@ package org.candour.web.reviews.contacts;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Plural;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.family.FamilyMember;
@@ -45,7 +47,6 @@ public record ContactsPage(
     List<PromiseLine> promises,
     List<AnswerLine> dates,
     List<Link> otherCases) {
-  private static final String REASON_NEEDED = " Give a reason for not contacting ";
 
   /**
    * One step across everyone on its list.
@@ -87,15 +88,22 @@ public record ContactsPage(
   public static String summary(ContactsView view) {
     List<Contact> outstanding =
         view.contacts().people().stream().filter(person -> !view.owedTo(person).isEmpty()).toList();
-    long people = outstanding.stream().filter(person -> !person.doNotContact()).count();
+    long people =
+        outstanding.stream()
+            .filter(person -> OwedContact.to(view, person) == OwedContact.CONTACT)
+            .count();
     long promises = view.contacts().promises().stream().filter(Promise::isOpen).count();
     String none =
         view.contacts().overlooksAdult(view.caseView().family(), view.today())
             ? Contacts.ADULT_OVERLOOKED
             : "No contact is owed now.";
+    String undecided =
+        OwedContact.PAUSED.naming(view, outstanding)
+            + OwedContact.DECISION.naming(view, outstanding);
     String owed =
-        people == 0 ? none : "Contact is owed to " + Plural.count(people, "person.", "people.");
-    owed += naming(REASON_NEEDED, outstanding, true);
+        people == 0 ? "" : "Contact is owed to " + Plural.count(people, "person.", "people.");
+    owed = (owed + undecided).isEmpty() ? none : (owed + undecided).strip();
+    owed += OwedContact.REASON.naming(view, outstanding);
     return promises == 0
         ? owed
         : owed + " " + Plural.count(promises, "promise is", "promises are") + " open.";
@@ -144,6 +152,9 @@ public record ContactsPage(
                 new Badge(
                     Badge.Look.TRACK,
                     step.progress().lastContact().isPresent() ? "In progress" : "Not started"));
+    if (view.caseView().contactPause().isPresent() && ContactPause.covers(step.status().step())) {
+      badge = badge.paused();
+    }
     if (step.progress().people().stream().noneMatch(Contact::isIncluded)) {
       boolean offered =
           view.isEditable()
@@ -165,13 +176,9 @@ public record ContactsPage(
               : "");
     }
     String detail =
-        naming("Still owed to ", step.owedTo(), false) + naming(REASON_NEEDED, step.owedTo(), true);
+        Stream.of(OwedContact.values())
+            .map(owed -> owed.naming(view, step.owedTo()))
+            .collect(Collectors.joining());
     return new StepLine(name, detail.strip(), badge, "");
-  }
-
-  private static String naming(String opening, List<Contact> people, boolean doNotContact) {
-    List<String> names =
-        people.stream().filter(p -> p.doNotContact() == doNotContact).map(Contact::name).toList();
-    return names.isEmpty() ? "" : opening + Sentence.and(names) + ".";
   }
 }

@@ -13,6 +13,7 @@ import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.FamilyFields;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.ContactPauseWarning;
 import org.candour.web.cases.HideAddressQuestion;
 import org.candour.web.common.form.EditedAnswers;
 import org.candour.web.common.form.FormData;
@@ -31,7 +32,8 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
       List<Question> questions,
       HideAddressQuestion hideAddress,
       String fingerprints,
-      boolean usesFamilyAddress) {}
+      boolean usesFamilyAddress,
+      List<ContactPauseWarning> pause) {}
 
   FormFlow flow() {
     return FormFlow.of(this::page)
@@ -90,6 +92,7 @@ record FamilyContactDetailsForm(ContactsView view, Contact person) {
             new ContactQuestions(fields()).toView(edits.forRedisplay(), form.errors()),
             hideAddress(),
             edits.shown(),
-            !person.isPractitioner() && person.detail(ContactFields.POSTAL_ADDRESS).isEmpty()));
+            !person.isPractitioner() && person.detail(ContactFields.POSTAL_ADDRESS).isEmpty(),
+            ContactLine.pause(view, person)));
   }
 }

@@ -38,6 +38,9 @@ public record PromiseLine(String text, String to, String outcome, Badge badge, S
         promise.isOpen()
             ? Badge.due(LondonTime.endOf(promise.by()), view.caseView().assessment().about())
             : new Badge(Badge.Look.DONE, "Closed");
+    if (promise.isOpen() && view.caseView().contactPause().isPresent()) {
+      badge = badge.paused();
+    }
     return new PromiseLine(
         promise.text().displayText(),
         "To " + name + ", by " + LondonTime.format(promise.by()),

@@ -69,8 +69,13 @@ public record WaitingRow(
         new Control("Record a call", "with " + first.who(), WaitingUrls.call(caller, ids, from));
     List<Control> controls;
     if (first.contact().isPresent()) {
-      String remind = WaitingUrls.remind(caller, ids, from);
-      controls = List.of(new Control("Send a reminder", "to " + first.who(), remind), call);
+      List<String> live =
+          owed.stream().filter(item -> !item.task().isPaused()).map(WaitingItem::id).toList();
+      String remind = WaitingUrls.remind(caller, live, from);
+      controls =
+          live.isEmpty()
+              ? List.of(call)
+              : List.of(new Control("Send a reminder", "to " + first.who(), remind), call);
     } else if (first.isOutsideReply()) {
       controls =
           List.of(

@@ -19,9 +19,13 @@ import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.journal.ProceedingsEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.referrals.CaseReferral;
+import org.candour.engine.reports.ProceedingsUpdate;
+import org.candour.engine.validation.Journal;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +69,26 @@ class PackSummaryTest {
         .startsWith("At " + RestrictedWords.MARKER);
   }
 
+  @Test
+  void gives_the_business_units_update_on_proceedings_after_the_referrals_answer() {
+    CaseView view =
+        CasePageFixture.rapidReview()
+            .with(
+                new ProceedingsEvent.ProceedingsUpdated(
+                    Map.of(
+                        "proceedings-title",
+                        new Value.Text("Inquest"),
+                        "proceedings-position",
+                        new Value.Text("Adjourned."),
+                        "proceedings-contact",
+                        new Value.Text("A clerk"))))
+            .view();
+
+    assertThat(row(view, "Parallel proceedings"))
+        .startsWith("Invented")
+        .endsWith("Inquest: Adjourned. Business unit, as at 16 Mar 2026");
+  }
+
   private static CasePageFixture referredAgainOn(LocalDate received) {
     CasePageFixture fixture =
         CasePageFixture.rapidReview().referredWith(Map.of("died", new Value.YesNo(false)));
@@ -89,11 +113,14 @@ class PackSummaryTest {
 
   private static String row(CaseView view, String label) {
     List<PackedPart> referrals =
-        view.referrals().all().stream()
+        Stream.concat(
+                view.referrals().all().stream().map(CaseReferral::sequence),
+                ProceedingsUpdate.in(Journal.of(view.history())).stream()
+                    .map(update -> update.entry().sequence()))
             .map(
-                referral ->
+                sequence ->
                     new PackedPart(
-                        view.id() + "/" + referral.sequence(),
+                        view.id() + "/" + sequence,
                         view.id(),
                         "",
                         "",
