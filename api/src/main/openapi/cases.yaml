@@ -800,6 +800,33 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/CaseReferrals" }
+    post:
+      operationId: addCaseReferral
+      tags: [cases]
+      summary: Add a referral to a case
+      description: >
+        For the business unit. It starts no review, and moves no deadline. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/FurtherReferral" }
+            example: { duplicate: KE-2026-0002, people: [{ person: person-0, as: existing, member: subject }] }
+      responses:
+        "200":
+          description: The case's referrals, with this one last.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseReferrals" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
   /partnerships/{partnership}/cases/{reference}/questions:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -2579,6 +2606,39 @@ components:
               safetyWarning: { type: string, maxLength: 20000 }
         reason: { type: string, maxLength: 20000, description: "Required to decline, to erase, and to place or lift a hold." }
         confirm: { type: string, enum: [cannot be undone], description: "Required for `erase`." }
+    ReferredPersonChoice:
+      type: object
+      required: [person, as]
+      additionalProperties: false
+      properties:
+        person: { type: string, maxLength: 200, description: "`person-0` is the person referred, and `person-1` is under the heading Person 1." }
+        as: { type: string, enum: [existing, relative, subject, left-out] }
+        member: { type: string, maxLength: 200, description: "For `existing`: their id in the family. For someone new: whose relative they are, if not as the referral says." }
+        relationship: { type: string, maxLength: 200, description: "For someone new: replaces the relationship that the referrer gave." }
+    ReferralContactWarning:
+      type: object
+      required: [person]
+      additionalProperties: false
+      properties:
+        person: { type: string, maxLength: 200, description: "An id in the family, or one from `people`." }
+        doNotContact: { type: boolean }
+        hideAddress: { type: boolean, description: "Whether anyone would be in danger if their address were known. A mark or warning requires it. False never reveals an address that is already hidden." }
+        safetyWarning: { type: string, maxLength: 20000 }
+    FurtherReferral:
+      type: object
+      description: Send either `referral` or `duplicate`.
+      additionalProperties: false
+      properties:
+        referral: { $ref: "#/components/schemas/Referral" }
+        duplicate: { type: string, maxLength: 200, description: "The reference of a case with one referral, and no return or decision. Its referral, files and protections are added, and it closes." }
+        people:
+          type: array
+          description: Anyone who is not listed stays in the referral and is left out of the family.
+          items: { $ref: "#/components/schemas/ReferredPersonChoice" }
+        warnings:
+          type: array
+          description: Earlier warnings stay in place.
+          items: { $ref: "#/components/schemas/ReferralContactWarning" }
     PublicReferralReceipt:
       x-record: org.candour.api.cases.referral.PublicReferralFormResource$ReceiptResponse
     PublicReferral:

@@ -750,6 +750,7 @@ components:
             - sitting-called-off
             - case-set-aside
             - case-passed-on
+            - referral-taken-on
             - review-set-aside
             - review-continued
             - recommendation-proposed

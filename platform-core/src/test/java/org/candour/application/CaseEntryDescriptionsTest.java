@@ -266,6 +266,7 @@ class CaseEntryDescriptionsTest {
       159 Contact with the family paused | Asked for on 2 March 2026. To be checked on 20 March 2026.
       160 Pause in contact with the family ended
       161 Parallel proceedings updated
+      162 Referral taken on by the business unit
       """;
 
   private static List<JournalEvent> events() {
@@ -515,7 +516,8 @@ class CaseEntryDescriptionsTest {
         new ContactEvent.ContactPaused(
             LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 20), Map.of()),
         new ContactEvent.ContactResumed(),
-        new ProceedingsEvent.ProceedingsUpdated(Map.of()));
+        new ProceedingsEvent.ProceedingsUpdated(Map.of()),
+        new ReviewEvent.ReferralTakenOn());
   }
 
   private static Sitting sitting() {

@@ -58,7 +58,8 @@ class OpenedByMistakeTest {
       assertEquals(StepStatus.State.NOT_ASKED, closed.step("request").state());
       assertEquals(
           Optional.of(
-              new CaseClosure(4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"), Optional.empty())),
+              new CaseClosure(
+                  4, at("Tue 3 Mar 2026 9:00"), Optional.of("NS-7"), Optional.empty(), false)),
           assessment.mistake());
     }
 
@@ -163,5 +164,21 @@ class OpenedByMistakeTest {
       assertTrue(isDrawnFrom(again));
       again.by(PeopleFixtures.MANAGER).does(fact("died", yes()));
     }
+  }
+
+  @Test
+  void as_a_duplicate_joins_another_only_by_the_unit_and_before_any_decision() {
+    var takenOn = new ReviewEvent.ReferralTakenOn();
+    assertMessages(
+        story.by(PeopleFixtures.OFFICER).isRefused(takenOn),
+        "Only the business unit can add a referral to a case.");
+    assertMessages(
+        CaseScenario.referred()
+            .decided("review")
+            .on("Thu 12 Mar 2026 9:00")
+            .by(PeopleFixtures.MANAGER)
+            .isRefused(takenOn),
+        "The duplicate case has a decision, so it cannot be added to another case.");
+    assertEquals(List.of(), story.by(PeopleFixtures.MANAGER).does(takenOn).assessment().open());
   }
 }

@@ -234,6 +234,7 @@ public record CaseCommandHandler(CommandContext context) {
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       RequestContext.OpenedCase opened = context.openCase(row.reference());
       keepReadReturn(opened, correction.sequence());
+      ReferralWithdrawal.requireNotTakenOn(opened, correction.sequence());
       Optional<CaseReferral> referral =
           ReferralWithdrawal.referralAt(opened.caseFile(), correction.sequence());
       if (referral.isPresent()) {

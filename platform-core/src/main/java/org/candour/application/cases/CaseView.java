@@ -32,6 +32,7 @@ import org.candour.engine.access.PaperStatus;
 import org.candour.engine.access.UnitOnlyEntries;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.DelayHistory;
 import org.candour.engine.assessment.HiddenStep;
 import org.candour.engine.assessment.LazyList;
@@ -493,7 +494,9 @@ public record CaseView(
 
   /** Whether the reader may withdraw the entry that closed the case. */
   public boolean canReopen() {
-    return canSetAside() && erased().isEmpty();
+    return canSetAside()
+        && erased().isEmpty()
+        && assessment.closure().filter(CaseClosure::takenOn).isEmpty();
   }
 
   /** Whether the reader may close the case now. */

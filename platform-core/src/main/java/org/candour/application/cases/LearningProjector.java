@@ -62,7 +62,8 @@ public final class LearningProjector implements CaseListener {
     return isLearning(entry)
         || entry.event() instanceof PublicationEvent.ReleaseWithdrawn
         || entry.event() instanceof CorrectionEvent.Corrected
-        || entry.event() instanceof ReviewEvent.CaseVoided;
+        || entry.event() instanceof ReviewEvent.CaseVoided
+        || entry.event() instanceof ReviewEvent.ReferralTakenOn;
   }
 
   private static List<FindingRow> findings(

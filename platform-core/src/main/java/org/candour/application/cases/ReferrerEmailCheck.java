@@ -18,7 +18,7 @@ public final class ReferrerEmailCheck {
         .map(address -> Reason.input(Referrer.EMAIL, WorkEmailAddress.WRONG));
   }
 
-  static void require(Map<String, Value> answers) {
+  public static void require(Map<String, Value> answers) {
     RollbackException.refuseIfAny(of(answers));
   }
 }

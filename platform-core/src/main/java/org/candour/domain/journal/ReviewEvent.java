@@ -78,6 +78,13 @@ public sealed interface ReviewEvent extends JournalEvent {
   }
 
   /**
+   * The case was a duplicate, and its referral has joined another case. Its referrer reads this
+   * entry, so it neither names that case nor says that there is one. The link between the two does.
+   */
+  @Stored("referral-taken-on")
+  record ReferralTakenOn() implements ReviewEvent {}
+
+  /**
    * One review was ended early, and the rest of the case goes on. It is left out of the figures.
    *
    * @param instead the review that replaces it; empty if it was opened by mistake

@@ -312,6 +312,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ReviewEvent.CaseOpened.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ReviewEvent.CasePassedOn.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.CaseVoided.class, CASE_STATUS, CONFINED, ORIGINAL);
+    row(ReviewEvent.ReferralTakenOn.class, CASE_STATUS, NO_TEXT, ORIGINAL);
     row(ReviewEvent.ReviewEndedEarly.class, CASE_STATUS, CONFINED, ORIGINAL);
     row(ReviewEvent.ReviewContinued.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ReviewEvent.FactsRecorded.class, REFERRAL, CONFINED, ORIGINAL);

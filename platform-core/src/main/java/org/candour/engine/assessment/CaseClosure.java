@@ -3,6 +3,7 @@ package org.candour.engine.assessment;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseVoided;
@@ -16,15 +17,22 @@ import org.candour.engine.validation.KnownEntry;
  * @param sequence the sequence number of the entry; withdrawing that entry reverses it
  * @param instead the reference of the correct case, if this one is a duplicate
  * @param passedOn the day on which another area agreed to lead it; empty for a mistake
+ * @param takenOn whether its referral has joined another case, which counts as a mistake
  */
 public record CaseClosure(
-    long sequence, EventTime when, Optional<String> instead, Optional<LocalDate> passedOn) {
+    long sequence,
+    EventTime when,
+    Optional<String> instead,
+    Optional<LocalDate> passedOn,
+    boolean takenOn) {
 
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
   public static Optional<CaseClosure> in(CaseJournalIndex index) {
-    return Stream.concat(
+    return Stream.of(
             index.journal().activeEntries(CaseVoided.class),
+            index.journal().activeEntries(ReviewEvent.ReferralTakenOn.class),
             index.journal().activeEntries(ReviewEvent.CasePassedOn.class))
+        .flatMap(Function.identity())
         .max(Comparator.comparingLong(KnownEntry::sequence))
         .map(CaseClosure::of);
   }
@@ -36,7 +44,8 @@ public record CaseClosure(
         known.event() instanceof CaseVoided mistake ? mistake.instead() : Optional.empty(),
         known.event() instanceof ReviewEvent.CasePassedOn passed
             ? Optional.of(passed.agreed())
-            : Optional.empty());
+            : Optional.empty(),
+        known.event() instanceof ReviewEvent.ReferralTakenOn);
   }
 
   public boolean isMistake() {
@@ -45,6 +54,9 @@ public record CaseClosure(
 
   /** Returns the words that follow "it was". */
   public String cause() {
+    if (takenOn) {
+      return "taken on by the business unit";
+    }
     return isMistake() ? "opened by mistake" : "passed to another area";
   }
 
@@ -61,6 +73,10 @@ public record CaseClosure(
         .withRemedy(
             instead
                 .map(other -> "Record it in case " + other + ".")
+                .or(
+                    () ->
+                        Optional.of("Ask the business unit where to record it.")
+                            .filter(any -> takenOn))
                 .orElse(
                     "If the case should not have been closed, ask the business unit to"
                         + " withdraw entry "

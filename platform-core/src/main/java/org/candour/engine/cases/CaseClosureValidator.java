@@ -39,6 +39,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -66,6 +67,17 @@ final class CaseClosureValidator {
     }
     if (event instanceof ReviewEvent.CasePassedOn passedOn) {
       passOn(passedOn, context, result);
+      return true;
+    }
+    if (event instanceof ReviewEvent.ReferralTakenOn) {
+      if (!context.isBusinessUnit()) {
+        result.addViolation(JoiningRules.ONLY_THE_UNIT_ADDS);
+      }
+      result.addViolation(
+          JoiningRules.obstacle(
+              context.assessment(),
+              new CaseReferrals(
+                  context.caseFile().journal(), context.caseFile().frameworks().versions())));
       return true;
     }
     if (event instanceof CaseVoided caseSetAside) {

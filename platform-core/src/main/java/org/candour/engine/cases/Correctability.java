@@ -132,6 +132,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ReviewEvent.CasePassedOn.class,
           ReviewEvent.CaseVoided.class,
           ReviewEvent.FactsRecorded.class,
+          ReviewEvent.ReferralTakenOn.class,
           ReviewEvent.ReviewEndedEarly.class,
           ReviewOpened.class,
           ScrutinyEvent.ChallengeAnswered.class,

@@ -273,7 +273,7 @@ public final class ReferralValidator {
   static void validateFurther(
       FurtherReferralEvent event, CaseContext context, ValidationResult result) {
     if (!context.isBusinessUnit()) {
-      result.addViolation(Reason.authority("Only the business unit can add a referral to a case."));
+      result.addViolation(JoiningRules.ONLY_THE_UNIT_ADDS);
     }
     if (context.assessment().review(event.review()).isEmpty()) {
       result.addViolation(Reason.input("case", "This case has no review to add the referral to."));

@@ -31,6 +31,9 @@ record ReviewEntryFormatter(CaseNames names) {
           caseSetAside.instead().map(other -> "The correct case is " + other + ".").stream()
               .toArray(String[]::new));
     }
+    if (event instanceof ReviewEvent.ReferralTakenOn) {
+      return EntryText.of("Referral taken on by the business unit");
+    }
     if (event instanceof ReviewEvent.ReviewContinued link) {
       return EntryText.of(
           "Reviews joined",

@@ -61,6 +61,11 @@ public record ClosureNotice(
           + LondonTime.format(closure.passedOn().get())
           + " to lead this case. Its history is kept, and any local actions continue.";
     }
+    if (closure.takenOn()) {
+      return "The business unit took on this referral on "
+          + closure.when().displayText()
+          + ". This record is closed and has no tasks. Contact the business unit to add anything.";
+    }
     return (view.assessment().matter().isPresent() ? "This" : "This case")
         + " was opened by mistake. It was closed on "
         + closure.when().displayText()

@@ -5,6 +5,7 @@ import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.FamilyPermissions;
 import org.candour.application.cases.links.LinkedCase;
+import org.candour.application.cases.referral.DuplicateReferral;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.progress.ReviewName;
 import org.candour.web.common.OptionCard;
@@ -77,6 +78,13 @@ public record ManageCasePage(CaseHeader head, List<OptionCard> options) {
               "Open another review",
               "Start a different type of review, beside this one or in its place.",
               base + "/reviews/open"));
+    }
+    if (DuplicateReferral.canJoin(view)) {
+      options.add(
+          new OptionCard(
+              "Add this referral to another case",
+              "Use this if the incident already has a case. This duplicate then closes.",
+              base + "/join"));
     }
     if (LinkedCase.canUnlink(view)) {
       options.add(

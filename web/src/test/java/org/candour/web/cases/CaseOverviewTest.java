@@ -125,7 +125,8 @@ class CaseOverviewTest {
   @Test
   void a_linked_case_is_listed_with_its_reason() {
     CaseView view = CasePageFixture.any().view();
-    LinkedCase linked = new LinkedCase("T-2", "Ida <b>", CaseLinkEvent.Relation.SAME_FAMILY, false);
+    LinkedCase linked =
+        new LinkedCase("T-2", "Ida <b>", CaseLinkEvent.Relation.SAME_FAMILY, false, false);
     CasePage page =
         new CaseOverviewBuilder(
                 CaseTaskList.of(view),

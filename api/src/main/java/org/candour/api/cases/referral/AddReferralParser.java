@@ -22,9 +22,15 @@ public final class AddReferralParser {
   private AddReferralParser() {}
 
   public static PublicReferralCommand.AddReferral parse(String referral, JsonRequest json) {
+    return parse(referral, json.text("case"), json);
+  }
+
+  /** Reads the choices about people and warnings, for a case that is known. */
+  static PublicReferralCommand.AddReferral parse(
+      String referral, String caseReference, JsonRequest json) {
     return new PublicReferralCommand.AddReferral(
         referral,
-        json.text("case"),
+        caseReference,
         json.objects(
             "people",
             choice ->

@@ -1,8 +1,11 @@
 package org.candour.application.cases.files;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -165,6 +168,43 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
         throw new IllegalStateException("Uploaded file not found");
       }
     }
+  }
+
+  /**
+   * Stores a copy of a file of up to {@link #MAX_BYTES}. Call it outside a transaction.
+   *
+   * @throws RollbackException if it cannot be copied
+   */
+  public ReferralFile copy(FileView file, Instant now) {
+    try {
+      var content = new ByteArrayOutputStream();
+      new StoredFileService(store, storage).writeTo(partnership, file.id(), content);
+      return receive(
+          new IncomingFile(file.name(), new ByteArrayInputStream(content.toByteArray())), now);
+    } catch (RejectedFileException rejected) {
+      throw RollbackException.refused(rejected.reason());
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "A referral's file could not be copied", e);
+      throw RollbackException.refused(
+          Reason.integrity("file", "“" + file.name() + "” could not be copied.")
+              .withRemedy("Try again later."));
+    }
+  }
+
+  /** Removes those files that no entry refers to, such as copies for a command that was refused. */
+  public void removeUnlessAttached(Collection<ReferralFile> files) {
+    remove(
+        files.stream()
+            .filter(
+                file ->
+                    store
+                        .inTransactionWithRetry(
+                            tx ->
+                                tx.repository(FileRepository.class)
+                                    .find(partnership, file.stored().id()))
+                        .flatMap(FileRow::sequence)
+                        .isEmpty())
+            .toList());
   }
 
   public void remove(List<ReferralFile> files) {

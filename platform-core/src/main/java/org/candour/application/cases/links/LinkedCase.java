@@ -5,15 +5,21 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.SubjectLabels;
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.CaseLinkEvent;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.cases.CaseLinks;
 
 /**
  * A case that is linked to the one being read.
  *
  * @param subject whom it is about, as lists name them to this reader; empty if they do not
+ * @param duplicate whether it was closed because its referral joined another case
  */
 public record LinkedCase(
-    String reference, String subject, CaseLinkEvent.Relation reason, boolean openedByMistake) {
+    String reference,
+    String subject,
+    CaseLinkEvent.Relation reason,
+    boolean openedByMistake,
+    boolean duplicate) {
 
   /** Whether the reader may link the case to another. */
   public static boolean canLink(CaseView view) {
@@ -41,7 +47,12 @@ public record LinkedCase(
                                 link.getKey(),
                                 SubjectLabels.of(request, other.row().about()),
                                 link.getValue(),
-                                other.assessment().mistake().isPresent())))
+                                other.assessment().mistake().isPresent(),
+                                other
+                                    .assessment()
+                                    .closure()
+                                    .filter(CaseClosure::takenOn)
+                                    .isPresent())))
         .toList();
   }
 }

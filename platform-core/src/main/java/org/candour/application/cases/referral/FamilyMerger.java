@@ -154,6 +154,7 @@ final class FamilyMerger {
         continue;
       }
       FamilyMember referred = described.get(person.position());
+      boolean withoutAddress = PersonMerge.mayLiveWithSomeoneAtRisk(sent, referred, warned);
       Map<String, Value> later = new HashMap<>();
       if (choice.as() == PersonChoice.Place.EXISTING) {
         FamilyMember held = family.member(member).orElseThrow();
@@ -171,6 +172,9 @@ final class FamilyMerger {
         }
       } else {
         Map<String, Value> details = detailsOf(referred, choice);
+        if (withoutAddress) {
+          details.remove(FamilyFields.ADDRESS);
+        }
         for (String link : List.of(FamilyFields.RELATED_TO, FamilyFields.SECOND_RELATED_TO)) {
           if (details.containsKey(link) && !recorded.contains(details.get(link).displayText())) {
             later.put(link, details.remove(link));
@@ -185,7 +189,9 @@ final class FamilyMerger {
       if (choice.as() == PersonChoice.Place.SUBJECT
           || choice.replacing().contains(PersonMerge.AS_SUBJECT)) {
         subjects.add(
-            new Change(choice.person(), new FamilyEvent.SubjectRecorded(member, factsOf(person))));
+            new Change(
+                choice.person(),
+                new FamilyEvent.SubjectRecorded(member, factsOf(person, withoutAddress))));
       }
     }
     changes.addAll(links);
@@ -246,12 +252,13 @@ final class FamilyMerger {
   }
 
   /** Returns the facts that the case's own policy records for each subject. */
-  private Map<String, Value> factsOf(ReferredPerson person) {
+  private Map<String, Value> factsOf(ReferredPerson person, boolean withoutAddress) {
     List<Field> asked = new SubjectFields(framework).all();
     Map<String, Value> facts =
         new HashMap<>(
             sent.facts().statedBySubject().getOrDefault(person.id(), Facts.none()).values());
     ReferralTransfer.retainValid(facts, asked);
+    facts.keySet().removeIf(id -> withoutAddress && framework.meanings().of(id).locatesSubject());
     return SubjectFields.withNoDateShared(asked, facts);
   }
 

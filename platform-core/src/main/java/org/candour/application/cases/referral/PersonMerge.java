@@ -21,6 +21,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.family.SubjectFields;
@@ -220,14 +221,16 @@ public record PersonMerge(
     return !(each.referred() instanceof Value.NotKnown || each.held() instanceof Value.Erased)
         && field.validate(each.referred()).isEmpty()
         && !field.displayText(each.held()).equalsIgnoreCase(field.displayText(each.referred()))
-        && !(isAddress && mayLiveWithSomeoneAtRisk());
+        && !(isAddress && mayLiveWithSomeoneAtRisk(sent, referred, warned));
   }
 
   /** The case may not link them to that person, and would then give agencies the address. */
-  private boolean mayLiveWithSomeoneAtRisk() {
-    return (referred.inHousehold() || sent.family().isAnySubject(referred))
+  static boolean mayLiveWithSomeoneAtRisk(
+      SentReferral sent, FamilyMember referred, boolean warned) {
+    Family family = sent.family();
+    return (referred.inHousehold() || family.isAnySubject(referred))
         && (warned
-            || sent.family().members().stream()
+            || family.members().stream()
                 .anyMatch(member -> PersonWarnings.NONE.after(member.details()).hidesAddress()));
   }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.carriers.ConflictCarrier;
 import org.candour.application.cases.carriers.LiftedSourceListener;
@@ -33,7 +32,6 @@ import org.candour.domain.journal.PublicReferralEvent.Handling;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.Engine;
-import org.candour.engine.retention.RetentionStatus;
 
 /**
  * Handles the business unit's commands on public referrals. Each appends to the partnership's
@@ -140,28 +138,13 @@ final class PublicReferralHandler {
     context.data().savedTexts().discard();
     PublicReferralRow row = view.item().row();
     if (row.held()) {
-      moveHold(reference, caseId);
+      ReferralJoin.carryHold(context, reference, caseId);
+      referrals.hold(context.partnership(), reference, false);
     }
     var exclusions = ReferralAccess.of(context.request()).exclusions(row);
     referrals.accept(context.partnership(), reference, decided(Optional.of(caseId)));
     conflictCarrier().afterAcceptance(exclusions, caseId);
     emailOutcome(reference);
-  }
-
-  private void moveHold(String reference, String caseId) {
-    PartnershipData.StoredJournal ofCase = context.load(caseId).journal();
-    if (RetentionStatus.hold(ofCase.entries()).isEmpty()) {
-      Value reason = new Value.Text("Carried over from referral " + reference + ".");
-      new CaseCommandHandler(context.forFollowUp())
-          .append(
-              context.request().caseById(caseId).orElseThrow(),
-              ofCase,
-              List.of(
-                  new RetentionEvent.HoldPlaced(
-                      Optional.empty(), Optional.empty(), Map.of(RetentionEvent.REASON, reason))));
-    }
-    context.tx().cases().updateRetention(context.partnership(), caseId, true, false);
-    referrals.hold(context.partnership(), reference, false);
   }
 
   private ConflictCarrier conflictCarrier() {

@@ -23,12 +23,14 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.referral.ReferralDraftRepository;
+import org.candour.application.common.store.referral.ReferralFile;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.ReferralLimitNotifier;
 import org.candour.domain.tenancy.PartnershipId;
@@ -151,11 +153,43 @@ public class ReferralDraftService {
       ReferralCommand.Refer referral,
       List<CaseLinkCommand.LinkCase> links,
       CommandOptions options) {
+    return send(
+        owner,
+        id,
+        referral,
+        options,
+        (context, files) -> {
+          String reference = cases.create(context, referral, links).key();
+          ReferralFileStore.attach(context, reference, files);
+          return reference;
+        });
+  }
+
+  /** Adds the referral to a case with the held files. The receipt has that case's reference. */
+  public Outcome<ReferralReceipt> addToCase(
+      DraftOwner.Member owner,
+      String id,
+      ReferralCommand.ReferIntoCase command,
+      CommandOptions options) {
+    return send(
+        owner,
+        id,
+        command,
+        options,
+        (context, files) -> new TypedReferral(context, command).add(files));
+  }
+
+  private Outcome<ReferralReceipt> send(
+      DraftOwner.Member owner,
+      String id,
+      ReferralCommand command,
+      CommandOptions options,
+      BiFunction<CommandContext, List<ReferralFile>, String> toCase) {
     return cases
         .runner()
         .write(
             owner.user(),
-            referral,
+            command,
             options.withKey(Optional.empty()),
             Optional.empty(),
             context -> {
@@ -163,11 +197,9 @@ public class ReferralDraftService {
                   new OwnDrafts(owner, room(owner.partnership(), context.tx(), new ArrayList<>()))
                       .send(
                           id,
-                          files -> {
-                            String reference = cases.create(context, referral, links).key();
-                            ReferralFileStore.attach(context, reference, files);
-                            return ReferralReceipt.of(reference, context.now(), false, files);
-                          });
+                          files ->
+                              ReferralReceipt.of(
+                                  toCase.apply(context, files), context.now(), false, files));
               return new CommandRunner.Written<>(receipt, receipt.reference());
             },
             reference -> Optional.empty());

@@ -154,7 +154,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
         Referrer.detail(referral.answers(), Referrer.EMAIL).filter(this::takeEmailToken);
     var row =
         new PublicReferralRow(
-            newReference(),
+            newReference(now),
             referral.type(),
             framework().version(),
             now,
@@ -188,7 +188,7 @@ record ReferralIntake(PartnershipId partnership, Store.Tx tx, PartnershipData da
   }
 
   /** Takes the random end of an id, as in R-7K3M-Q9XD. */
-  private String newReference() {
+  static String newReference(Instant now) {
     return Ids.next(now).toUpperCase(Locale.ROOT).replaceFirst(".*(.{4})(.{4})", "R-$1-$2");
   }
 

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
-import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.PublicReferralCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.RollbackException;
@@ -18,7 +17,6 @@ import org.candour.application.common.referral.ReferralEvents;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.files.FileRepository;
 import org.candour.application.people.organisations.ReferrerListing;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -26,12 +24,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.EntryFlag;
-import org.candour.domain.journal.FamilyEvent;
-import org.candour.domain.journal.FileEvent;
-import org.candour.domain.journal.FurtherReferralEvent;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.pathway.Referrer;
@@ -39,11 +32,9 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.PublicReferralRules;
 import org.candour.engine.cases.ReferralValidator;
 import org.candour.engine.referrals.ReferralNote;
-import org.candour.engine.referrals.ReferredPerson;
 import org.candour.engine.validation.Ruling;
 
 /** Moves the answers and files of an accepted public referral into a case. */
@@ -82,7 +73,7 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
     ReferralCommand.Refer referral = fitted(framework, type, listed.agency(), command.answers());
     requireEffective(atReceipt, referral);
     String reference = cases.create(atReceipt, referral).key();
-    var transfer = new ReferralTransfer(listed.context(), item, sent);
+    ReferralJoin transfer = join(listed);
     if (other.isPresent()) {
       transfer.keepBesideOpening(reference, listed.agency());
       String note =
@@ -119,126 +110,19 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
                 new ReferralCommand.Refer(
                     type.id(), listed.agency(), facts, answers, original.family()))
             .key();
-    return new ReferralTransfer(listed.context(), item, sent)
-        .keepBesideOpening(reference, listed.agency());
-  }
-
-  /** Keeps the referral whole in the case that it opened as another type, and returns its id. */
-  private String keepBesideOpening(String reference, String agency) {
-    List<PublicReferralCommand.PersonChoice> people =
-        sent.people().stream()
-            .map(
-                person ->
-                    new PublicReferralCommand.PersonChoice(
-                        PublicReferralCommand.PersonChoice.idAt(person.position()),
-                        PublicReferralCommand.PersonChoice.Place.EXISTING,
-                        Optional.of(person.id()),
-                        Optional.empty()))
-            .toList();
-    RequestContext.OpenedCase opened = context.request().open(reference).orElseThrow();
-    var merger =
-        new FamilyMerger(
-            opened,
-            sent,
-            new PublicReferralCommand.AddReferral(
-                item.row().reference(), reference, people, List.of()));
-    return keepAsSent(opened, agency, merger);
+    return join(listed).keepBesideOpening(reference, listed.agency());
   }
 
   /** Adds the referral to a case without starting a review, and returns the case's id. */
   String toExistingCase(PublicReferralCommand.AddReferral command) {
     ReferrerListing listed =
         ReferrerListing.add(context, sent.referral().agency(), sent.referral().answers());
-    return new ReferralTransfer(listed.context(), item, sent).add(command, listed.agency());
+    return join(listed).add(command, listed.agency());
   }
 
-  private String add(PublicReferralCommand.AddReferral command, String agency) {
-    String reference = command.caseReference();
-    RequestContext.OpenedCase opened =
-        context
-            .request()
-            .open(reference)
-            .filter(found -> found.assessment().matter().isEmpty())
-            .orElseThrow(
-                RollbackException.refusal(
-                    Reason.input("case", "Enter the reference of a case that you can open.")));
-    var merger = new FamilyMerger(CommandContext.requireDeclarations(opened), sent, command);
-    String id = keepAsSent(opened, agency, merger);
-    merger.changes().forEach(change -> apply(context.openCase(reference), change));
-    return id;
-  }
-
-  private String keepAsSent(RequestContext.OpenedCase opened, String agency, FamilyMerger merger) {
-    return addWithFiles(opened, entries(reviewIn(opened), agency, merger));
-  }
-
-  /** Returns the latest review of the type that was asked for, or else the latest of any type. */
-  private String reviewIn(RequestContext.OpenedCase opened) {
-    List<ReviewStatus> reviews = opened.assessment().reviews();
-    return Stream.concat(
-            reviews.stream(),
-            reviews.stream().filter(review -> review.type().id().equals(item.row().type())))
-        .reduce((earlier, later) -> later)
-        .map(ReviewStatus::review)
-        .orElse(ReviewType.OF_CASE);
-  }
-
-  private List<JournalEvent> entries(String review, String agency, FamilyMerger merger) {
-    ReferralCommand.Refer referral = sent.referral();
-    String reference = item.row().reference();
-    Map<String, Value> answers = new HashMap<>(referral.answers());
-    answers.entrySet().removeAll(referral.facts().entrySet());
-    List<JournalEvent> events = new ArrayList<>();
-    events.add(
-        new FurtherReferralEvent.ReferralAdded(
-            review,
-            reference,
-            sent.framework().version(),
-            referral.type(),
-            agency,
-            new AtInstant(item.row().received()),
-            answers));
-    for (ReferredPerson person : sent.people()) {
-      Optional<String> member = merger.memberOf(person);
-      if (!person.details().isEmpty()) {
-        events.add(
-            new FurtherReferralEvent.PersonReferred(
-                review, reference, person.position(), member, person.details()));
-      }
-      person
-          .facts()
-          .ifPresent(
-              facts ->
-                  events.add(
-                      new FurtherReferralEvent.FactsReferred(
-                          review, reference, person.position(), member, facts)));
-    }
-    return events;
-  }
-
-  /** The engine's refusals name no one, so each is tied to the person whom it is about. */
-  private void apply(RequestContext.OpenedCase opened, FamilyMerger.Change change) {
-    List<JournalEvent> events = List.of(change.event());
-    if (Engine.validate(
-            opened.caseFile(), followUp().proposal(events).notBefore(opened.journal().entries()))
-        instanceof Ruling.Refused refused) {
-      throw RollbackException.refused(
-          refused.reasons().stream()
-              .map(reason -> reason.about(change.person()))
-              .map(
-                  reason ->
-                      change.event() instanceof FamilyEvent.SubjectRecorded
-                          ? reason.withRemedy(
-                              "Add them as a relative for now. You can make them a subject from their page in the case.")
-                          : reason)
-              .toList());
-    }
-    new CaseCommandHandler(followUp()).append(opened, events);
-  }
-
-  private CommandContext followUp() {
-    return new CommandContext(
-        context.request(), context.options().forFollowUp(), context.fileTexts());
+  private ReferralJoin join(ReferrerListing listed) {
+    return new ReferralJoin(
+        listed.context(), item.row().reference(), new AtInstant(item.row().received()), sent);
   }
 
   /**
@@ -369,40 +253,6 @@ record ReferralTransfer(CommandContext context, ReferralInbox.Item item, SentRef
           new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, new Value.Text(text))));
     }
     return events;
-  }
-
-  private String addWithFiles(RequestContext.OpenedCase opened, List<JournalEvent> referral) {
-    List<JournalEvent> events = new ArrayList<>(referral);
-    for (FileView file : sent.files()) {
-      events.add(
-          new FileEvent.FileAttached(
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              file.file(),
-              Map.of(
-                  AttachedFile.NAME,
-                  new Value.Text(file.name()),
-                  AttachedFile.HASH,
-                  new Value.Text(file.hash()),
-                  AttachedFile.FROM_REFERRER,
-                  new Value.YesNo(true)),
-              Optional.empty()));
-    }
-
-    List<JournalEntry> entries =
-        new CaseCommandHandler(followUp()).append(opened, events).entries();
-    FileRepository files = context.repository(FileRepository.class);
-    for (JournalEntry entry : entries.subList(opened.journal().entries().size(), entries.size())) {
-      entry
-          .event()
-          .attachedFile()
-          .ifPresent(
-              file ->
-                  files.attach(
-                      context.partnership(), file.id(), opened.row().id(), entry.sequence()));
-    }
-    return opened.row().id();
   }
 
   /** Splits a text that is too long for one note, at the end of a line if it can. */

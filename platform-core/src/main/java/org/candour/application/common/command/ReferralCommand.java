@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
 
-/** A command that creates a case. */
+/** A command that makes a referral, as a new case or in one that exists. */
 public sealed interface ReferralCommand extends Command {
   /** Makes a referral, which creates a case with its first review. */
   @Stored("Refer")
@@ -24,6 +24,30 @@ public sealed interface ReferralCommand extends Command {
       this(type, agency, facts, answers, Optional.empty());
     }
   }
+
+  /** Adds a referral that the business unit has typed in to a case, and opens none for it. */
+  @Stored("ReferIntoCase")
+  @CommandLabel("Add a typed referral to a case")
+  record ReferIntoCase(
+      Refer sent,
+      String caseReference,
+      List<PublicReferralCommand.PersonChoice> people,
+      List<PublicReferralCommand.ContactWarning> warnings)
+      implements ReferralCommand {}
+
+  /**
+   * Adds the referral of a duplicate case to another case, and closes the duplicate.
+   *
+   * @param reference the duplicate's
+   */
+  @Stored("JoinDuplicate")
+  @CommandLabel("Add a duplicate case’s referral to a case")
+  record JoinDuplicate(
+      String reference,
+      String caseReference,
+      List<PublicReferralCommand.PersonChoice> people,
+      List<PublicReferralCommand.ContactWarning> warnings)
+      implements ReferralCommand {}
 
   /**
    * The family as given in a referral.

@@ -13,6 +13,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Store;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
@@ -104,13 +105,21 @@ public record CommandContext(RequestContext request, CommandOptions options, Fil
   public Proposal proposal(List<JournalEvent> events) {
     Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no role"));
     return new Proposal(
-        events.stream().map(this::withReason).toList(),
+        withReasons(events),
         happened(),
         now(),
         actor,
         options.basis(),
         options.why(),
         options.importsPlan());
+  }
+
+  /** A person's details have no place for a reason, which stays on the entry that they follow. */
+  private List<JournalEvent> withReasons(List<JournalEvent> events) {
+    boolean onlyFamily = events.stream().allMatch(FamilyEvent.class::isInstance);
+    return events.stream()
+        .map(event -> event instanceof FamilyEvent && !onlyFamily ? event : withReason(event))
+        .toList();
   }
 
   /**

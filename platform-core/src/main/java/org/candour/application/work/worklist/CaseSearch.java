@@ -20,6 +20,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.request.QueryRunner;
@@ -39,10 +40,13 @@ import org.candour.application.work.search.SearchCandidates;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.search.SearchResults.MeetingMatch;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.CasePeople;
 import org.candour.engine.family.FamilyMember;
+import org.candour.engine.protections.WarnedAddresses;
 
 /**
  * Finds cases and unaccepted referrals by name, date of birth or text, and meetings by their
@@ -88,6 +92,27 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
         ListRows.Page.of(matches.meetings(), page, PageOfCases.SIZE),
         ListRows.Page.of(matches.referrals(), page, PageOfCases.SIZE),
         NotSearched.BY_CASE_SEARCH);
+  }
+
+  /** Puts the case that has a closed duplicate's referral before that duplicate. */
+  ListRows.Page<ListRows.CaseRow> withKeptCase(ListRows.Page<ListRows.CaseRow> found) {
+    if (found.total() != 1
+        || found.rows().stream().noneMatch(row -> row.status().equals(JournalWriter.MISTAKE))) {
+      return found;
+    }
+    List<Match> kept =
+        byReferral(accessibleCases(), new ReferralSearch(found.rows().get(0).reference()));
+    List<ListRows.CaseRow> both = new ArrayList<>(read(request -> rows(request, kept)));
+    both.addAll(found.rows());
+    return ListRows.Page.of(both, found.number(), found.size());
+  }
+
+  private List<Match> byReferral(List<CaseRow> cases, ReferralSearch search) {
+    List<String> candidates = read(search::candidates);
+    return confirm(
+        cases.stream().filter(row -> candidates.contains(row.id())).toList(),
+        search::in,
+        Long.MAX_VALUE);
   }
 
   /** All cases about a person who seems to be this one, then those that share a family member. */
@@ -160,6 +185,11 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
 
   /** A date is tried as a date of birth first, then as text. */
   private Matches find(List<CaseRow> cases, String typed, long limit) {
+    List<Match> joined =
+        ReferralSearch.ofReceipt(typed).map(search -> byReferral(cases, search)).orElse(List.of());
+    if (!joined.isEmpty()) {
+      return new Matches(joined, List.of(), List.of());
+    }
     Optional<Matches> born =
         BirthDateQuery.find(typed)
             .map(
@@ -181,11 +211,50 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     List<Match> exact = new ArrayList<>(bySubject(cases, isMeant, limit));
     List<String> stored = BirthDateQuery.date(day).map(LocalDate::toString).stream().toList();
     exact.addAll(byFamily(without(cases, exact), stored, isMeant, limit - exact.size()));
+    BirthDateQuery.date(day)
+        .ifPresent(
+            date ->
+                exact.addAll(
+                    byEarlierBirth(without(cases, exact), date, words, limit - exact.size())));
     Predicate<CaseSubject> isSimilar = isBorn.and(subject -> subject.matchesNameFuzzily(words));
     return new Matches(
         exact.isEmpty() ? bySubject(cases, isSimilar, limit) : exact,
         List.of(),
         referrals(isMeant, isSimilar, referral -> false));
+  }
+
+  /** An agency's records may still have a subject's date of birth as it was before a correction. */
+  private List<Match> byEarlierBirth(
+      List<CaseRow> cases, LocalDate born, List<String> words, long limit) {
+    Predicate<CaseSubject> isNamed = subject -> subject.matchesName(words);
+    List<CaseRow> named =
+        cases.stream().filter(row -> row.about().everyone().stream().anyMatch(isNamed)).toList();
+    Set<String> candidates = new HashSet<>();
+    for (List<CaseRow> batch : Batches.of(named, FILTER_BATCH)) {
+      List<String> ids = batch.stream().map(CaseRow::id).toList();
+      candidates.addAll(
+          read(
+              request ->
+                  List.copyOf(request.tx().cases().containingDay(user.partnership(), ids, born))));
+    }
+    return confirm(
+        named.stream().filter(row -> candidates.contains(row.id())).toList(),
+        view ->
+            view.history().stream()
+                .filter(entry -> hasSubject(view, isNamed) && givesBirth(view, entry, born))
+                .findFirst()
+                .map(entry -> ListRows.Found.in(entry.sequence(), view.formatter().title(entry))),
+        limit);
+  }
+
+  private static boolean givesBirth(CaseView view, JournalEntry entry, LocalDate born) {
+    return WarnedAddresses.holdsFacts(entry.event())
+        && entry.event().answers().entrySet().stream()
+            .filter(
+                answer -> view.frameworks().meanings().of(answer.getKey()) == Meaning.SUBJECT_BIRTH)
+            .anyMatch(
+                answer ->
+                    answer.getValue().open().knownDay().equals(Optional.of(PartialDate.of(born))));
   }
 
   private Matches byWords(List<CaseRow> cases, String typed, long limit) {

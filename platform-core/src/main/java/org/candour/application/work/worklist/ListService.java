@@ -143,7 +143,10 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
             rows ->
                 rows.total() == 0 && !text.isBlank()
                     ? SearchResults.noMatch(rows)
-                    : SearchResults.listing(rows))
+                    : SearchResults.listing(
+                        text.isBlank()
+                            ? rows
+                            : new CaseSearch(queries, attachments, user).withKeptCase(rows)))
         .orElseGet(() -> new CaseSearch(queries, attachments, user).search(text, page));
   }
 

@@ -104,7 +104,7 @@ class CaseLinkServiceTest {
     String second = newCase(at);
 
     assertThat(done(link(at, first, second.toLowerCase(Locale.ROOT))).cases())
-        .containsExactly(new LinkedCase(second, "", FAMILY, false));
+        .containsExactly(new LinkedCase(second, "", FAMILY, false, false));
     assertThat(linked(at, "manager", second)).containsExactly(first);
     assertThat(refusal(link(at, second, first))).contains("already linked");
     assertThat(refusal(link(at, first, first))).contains("reference of this case");

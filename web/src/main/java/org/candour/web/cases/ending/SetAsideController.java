@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.referral.DuplicateReferral;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
@@ -69,7 +70,8 @@ public class SetAsideController extends AbstractPageController {
       boolean canPassOn,
       String agreed,
       List<String> notAnswered,
-      List<Option> endings) {}
+      List<Option> endings,
+      boolean canJoin) {}
 
   @GET
   public Response form() {
@@ -168,6 +170,7 @@ public class SetAsideController extends AbstractPageController {
             isOneReview(data)
                 ? OutstandingReturnsWarning.of(view, data.text("cause").split(":", 2)[0])
                 : OutstandingReturnsWarning.of(view),
-            endings(view)));
+            endings(view),
+            DuplicateReferral.canJoin(view)));
   }
 }

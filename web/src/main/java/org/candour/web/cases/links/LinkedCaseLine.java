@@ -18,8 +18,14 @@ public record LinkedCaseLine(String reference, String name, String href, String 
                         ? "Case " + linked.reference()
                         : linked.subject() + ", " + linked.reference(),
                     CaseHeader.url(caller, linked.reference()),
-                    linked.reason().label()
-                        + (linked.openedByMistake() ? ". Opened by mistake" : "")))
+                    linked.reason().label() + closure(linked)))
         .toList();
+  }
+
+  private static String closure(LinkedCase linked) {
+    if (linked.duplicate()) {
+      return ". Closed as a duplicate";
+    }
+    return linked.openedByMistake() ? ". Opened by mistake" : "";
   }
 }

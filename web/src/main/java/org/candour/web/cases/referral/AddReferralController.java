@@ -57,11 +57,7 @@ public class AddReferralController extends AbstractPageController {
       String target, FormData data, Function<AddReferralForm, Response> action) {
     PublicReferralView view = found(inbox.view(user(), referral));
     if (!view.canDecide()) {
-      List<String> typed =
-          data.carried().stream()
-              .filter(field -> field.name().endsWith("-warning") && !field.value().isBlank())
-              .map(FormData.HiddenField::value)
-              .toList();
+      List<String> typed = AddReferralForm.typedWarnings(data);
       return PageResponses.show(
           data.carried().isEmpty() ? 200 : 409,
           "cases/referral/add-decided.vm",

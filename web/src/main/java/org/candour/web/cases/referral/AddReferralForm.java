@@ -35,8 +35,29 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 
 /** Asks what becomes of a referral's people when it joins a case, and about warnings. */
-public record AddReferralForm(String referral, SentReferral sent, CaseView target) {
+public record AddReferralForm(
+    String referral, SentReferral sent, CaseView target, JoiningSource source) {
   private static final String WARNINGS = "warnings";
+
+  /** Creates the form for a referral on the waiting list. */
+  public AddReferralForm(String referral, SentReferral sent, CaseView target) {
+    this(
+        referral,
+        sent,
+        target,
+        JoiningSource.of(
+            ReferralUrls.referral(target.caller(), referral),
+            ReferralUrls.referral(target.caller(), referral) + "/add",
+            Optional.empty()));
+  }
+
+  /** Returns the safety warnings in a form that can no longer be sent. */
+  static List<String> typedWarnings(FormData data) {
+    return data.carried().stream()
+        .filter(field -> field.name().endsWith("-warning") && !field.value().isBlank())
+        .map(FormData.HiddenField::value)
+        .toList();
+  }
 
   /** Someone in the referral or in the case. */
   public record Person(String id, FamilyMember member, String description, boolean inCase) {
@@ -78,8 +99,13 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
     return CaseHeader.name(target);
   }
 
-  public String back() {
-    return ReferralUrls.referral(target.caller(), referral);
+  /** Whether it arrived on an earlier day than the referrals from which the case's dates count. */
+  public boolean predatesCase() {
+    return source.received().stream()
+        .anyMatch(
+            received ->
+                target.assessment().reviews().stream()
+                    .allMatch(review -> received.day().isBefore(review.opened().day())));
   }
 
   public List<Person> referred() {
@@ -232,7 +258,8 @@ public record AddReferralForm(String referral, SentReferral sent, CaseView targe
   /** Returns where the referral disagrees with the case about whoever the person is said to be. */
   public List<Conflict> conflicts(Person person, FormData data) {
     boolean warned =
-        warnings(data).stream().anyMatch(ContactWarning::hidesAddress)
+        source.hidesAddress()
+            || warnings(data).stream().anyMatch(ContactWarning::hidesAddress)
             || new WarnedAddresses(Journal.of(target.history()), target.frameworks().meanings())
                 .hidesAny();
     return sameAs(person, data)

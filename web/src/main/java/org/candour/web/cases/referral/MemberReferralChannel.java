@@ -8,7 +8,9 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.referral.DraftOwner;
 import org.candour.application.cases.referral.ReferralDraftService;
 import org.candour.application.cases.referral.ReferralReceipt;
+import org.candour.application.cases.referral.SentReferral;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.worklist.ListService;
@@ -23,6 +25,7 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FormData;
 
 /** A referral by someone who is signed in, which opens a case at once. */
 record MemberReferralChannel(
@@ -53,6 +56,7 @@ record MemberReferralChannel(
     return new Outcome.Done<>(
         new ReferralWarnings(
             earlierReferrals(form),
+            caller.canManageCases(),
             caseService.nationalDeadline(
                 caller.user(), form.command(), CommandOptionFields.options(form.formData()))));
   }
@@ -67,6 +71,37 @@ record MemberReferralChannel(
             CaseLinkControls.inReferral(form.formData()),
             CommandOptionFields.options(form.formData()))
         .map(sent -> receipt(sent, draftUrl(form.type(), id)));
+  }
+
+  /** Returns the pages on which the business unit adds the referral to a case instead. */
+  JoiningPages joining(String id, ReferralForm form) {
+    String url = draftUrl(form.type(), id);
+    JoiningSource source =
+        JoiningSource.of(
+            url + "/check", url + "/add", CommandOptionFields.options(form.formData()).happened());
+    var sent = new SentReferral(form.command(), form.framework(), List.of());
+    return new JoiningPages(
+        layout(form.type(), "Add this referral to a case"),
+        source,
+        sent,
+        target -> caseService.view(caller.user(), target),
+        () ->
+            JoiningPages.links(
+                source, listService.referredBefore(caller.user(), sent.facts(), sent.relatives())));
+  }
+
+  /** The date of receipt is among the draft's answers, so the options come from there. */
+  Response join(String id, ReferralForm form, FormData data) {
+    return joining(id, form)
+        .submit(
+            data,
+            (chosen, unused) ->
+                drafts.addToCase(
+                    owner(),
+                    id,
+                    new ReferralCommand.ReferIntoCase(
+                        form.command(), chosen.caseReference(), chosen.people(), chosen.warnings()),
+                    CommandOptionFields.options(form.formData())));
   }
 
   @Override

@@ -100,6 +100,31 @@ public class ReferralController extends AbstractPageController {
     return respond(type, draft, data, journey -> journey.post(section, data));
   }
 
+  /** Asks which case the referral joins, and what becomes of its people. */
+  @GET
+  @Path("{type}/{draft}/add")
+  public Response joining(
+      @PathParam("type") String type,
+      @PathParam("draft") String draft,
+      @QueryParam("case") @DefaultValue("") String target) {
+    return whenReadyToJoin(type, draft, form -> channel().joining(draft, form).show(target));
+  }
+
+  @POST
+  @Path("{type}/{draft}/add")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.REFERRAL)
+  public Response join(
+      @PathParam("type") String type, @PathParam("draft") String draft, FormData data) {
+    return whenReadyToJoin(type, draft, form -> channel().join(draft, form, data));
+  }
+
+  private Response whenReadyToJoin(
+      String type, String draft, Function<ReferralForm, Response> action) {
+    require(caller().canManageCases());
+    return respond(type, draft, FormData.empty(), journey -> journey.whenComplete(action));
+  }
+
   @POST
   @Path("{type}/{draft}/upload")
   @AcceptsFileUpload

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.candour.application.cases.files.IncomingFile;
@@ -122,6 +123,15 @@ record ReferralJourney(ReferralChannel channel, ReferralForm blank, String id, I
     }
     FormPage page = answersPage(draft, outline, errors, warnings);
     return shown(FormFlow.of(form -> page), outline, errors);
+  }
+
+  /** Acts on a draft that could be sent. Otherwise the check page says why it cannot. */
+  Response whenComplete(Function<ReferralForm, Response> action) {
+    Optional<ReferralDraft> draft = find().filter(found -> found.receipt().isEmpty());
+    ReferralOutline outline = outline(answers(draft));
+    return draft.isPresent() && outline.errors(now).isEmpty()
+        ? action.apply(outline.form())
+        : redirect(CHECK);
   }
 
   /** A page that lists errors is still the page that was asked for. */
