@@ -2418,6 +2418,8 @@ components:
         until: { description: The last day of access granted on request. }
     AccessWaiting:
       x-record: org.candour.application.cases.access.AccessView$Waiting
+      properties:
+        forPanel: { description: "Present, and true, if the business unit made the request for a guest of the case's panel." }
     AccessExcluded:
       x-record: org.candour.api.cases.access.CaseAccessResponse$Excluded
     Cases:
@@ -2738,6 +2740,7 @@ components:
         - $ref: "#/components/schemas/StartDelay"
         - $ref: "#/components/schemas/ReviewDelay"
         - $ref: "#/components/schemas/EndDelay"
+        - $ref: "#/components/schemas/SetTargets"
         - $ref: "#/components/schemas/Correct"
         - $ref: "#/components/schemas/Erase"
       discriminator:
@@ -2800,6 +2803,7 @@ components:
           start-delay: "#/components/schemas/StartDelay"
           review-delay: "#/components/schemas/ReviewDelay"
           end-delay: "#/components/schemas/EndDelay"
+          set-targets: "#/components/schemas/SetTargets"
           correct: "#/components/schemas/Correct"
           erase: "#/components/schemas/Erase"
     OpenReview:
@@ -3641,6 +3645,27 @@ components:
             since: { $ref: "#/components/schemas/GivenDay", description: "From the referral, or the end of the last delay, to today." }
             reviewBy: { $ref: "#/components/schemas/GivenDay", description: In the next 12 months. It becomes a task. }
             reason: { type: string, maxLength: 20000, description: "The board may read it, so it is checked for identifying details." }
+    SetTargets:
+      description: |
+        Sets or removes the business unit's targets for steps that have no date. Business unit only. If one is refused,
+        none is recorded. A target sends no email, makes nothing overdue and changes no deadline or figure.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, targets]
+          properties:
+            do: { type: string, enum: [set-targets] }
+            targets:
+              type: array
+              minItems: 1
+              items:
+                type: object
+                additionalProperties: false
+                required: [review, step]
+                properties:
+                  review: { type: string, maxLength: 200 }
+                  step: { type: string, maxLength: 200 }
+                  "on": { $ref: "#/components/schemas/GivenDay", description: "From today to 5 years ahead. Omit it to remove the target." }
     EndDelay:
       description: Ends the open delay. Business unit only.
       allOf:
@@ -3712,6 +3737,7 @@ components:
       description: A case access operation, selected by `do`.
       oneOf:
         - $ref: "#/components/schemas/AgreeAccess"
+        - $ref: "#/components/schemas/RequestPanelAccess"
         - $ref: "#/components/schemas/GiveAccess"
         - $ref: "#/components/schemas/RefuseAccess"
         - $ref: "#/components/schemas/EndAccess"
@@ -3724,6 +3750,7 @@ components:
         propertyName: do
         mapping:
           agree-access: "#/components/schemas/AgreeAccess"
+          request-panel-access: "#/components/schemas/RequestPanelAccess"
           give-access: "#/components/schemas/GiveAccess"
           refuse-access: "#/components/schemas/RefuseAccess"
           end-access: "#/components/schemas/EndAccess"
@@ -3748,6 +3775,20 @@ components:
               enum: [give, refuse, end]
             until: { $ref: "#/components/schemas/GivenDay" }
             reason: { type: string, maxLength: 20000 }
+    RequestPanelAccess:
+      description: |
+        Requests access for a specialist, in a case that has a panel. Business unit only. It is decided like any other
+        request. While the access lasts, they read the whole case, including hidden addresses, and are a guest at each
+        of the panel's items on it. They count towards no quorum.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, reason]
+          properties:
+            do: { type: string, enum: [request-panel-access] }
+            person: { type: string, minLength: 1, maxLength: 80 }
+            reason: { type: string, maxLength: 20000 }
+            advocate: { type: boolean, description: "Whether they are the family's advocate. If so, the request is refused: invite them to the agenda item instead." }
     GiveAccess:
       description: Grants an access request, up to and including a given date.
       allOf:
@@ -3923,6 +3964,7 @@ components:
         name: { description: "What the review is called. It follows the outcome, if the caller may know that." }
         delays: { description: Oldest first. Empty unless the caller reads the review in full. }
         delayReason: { description: The reason for the open delay. }
+        targets: { description: "The business unit's targets, by step id. Absent if there are none, or the caller does not read the review in full." }
         framework: { description: The framework version that the review uses. }
         agency: { description: The referring agency. }
         next:

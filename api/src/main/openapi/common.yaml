@@ -690,6 +690,7 @@ components:
             - to-do-set
             - to-do-closed
             - lead-officer-set
+            - target-set
             - task-chased
             - file-pack-choice-made
             - matches-confirmed

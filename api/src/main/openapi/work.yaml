@@ -363,7 +363,7 @@ components:
     Work:
       x-record: org.candour.api.work.worklist.WorkListResponse
       properties:
-        undated: { description: "On the first page, the oldest 100 tasks that have no due date." }
+        undated: { description: "On the first page, the oldest 100 tasks that have no due date. In the list of everyone's work, those that have only a target of the business unit come first." }
         more: { description: "Only with `capped`: whether there are more rows than `total`." }
         requests: { description: Case access requests that await the business unit. Empty for other users. }
         toConfirm: { description: "Meetings whose record the caller has yet to confirm or dispute with `answer-record`." }
@@ -397,6 +397,7 @@ components:
         review: { description: Absent for a duty of the case itself. }
         step: { description: "The id of its step or, for a task on a report or draft, of that document." }
         owes: { description: "The code of its owner, such as `agency:police` or `business unit`." }
+        target: { description: "Present, and true, if its date is only a target, which is never overdue." }
         waitingSince: { description: The day on which it could first be done. }
     CaseTasks:
       x-record: org.candour.api.work.worklist.CaseTasksResponse

@@ -1920,12 +1920,28 @@ examples:
       due: { MK-H-14: 2026-09-17 }
       tells: { learning: [Delivery Group] }
 
+  death-review-panel-meets:
+    name: The panel of a domestic homicide review meets as often as it needs to, and nothing waits for it
+    rules: [MK-A-28]
+    from: death-review-decided
+    rows:
+      - { then: { steps: { panel-meets: open, terms-drafted: open, reviewer: open } } }
+      - { when: { at: 2026-04-14, do: panel-meets }, then: { steps: { panel-meets: met }, marked: { late: none } } }
+
+  death-review-panel-meets-again:
+    name: The panel of a domestic homicide review can meet again
+    rules: [MK-A-28]
+    from: death-review-decided
+    given: [{ at: 2026-04-14, do: panel-meets }]
+    when: { at: 2026-06-09, do: panel-meets }
+    then: { marked: { late: none } }
+
   death-no-review-without-the-decision-for-one:
     name: A learning exercise after a domestic homicide needs no panel, reviewer or terms of reference
     rules: [MK-G-03]
     from: domestic-homicide-exercise
     when: { do: outcome-to-review-group }
-    then: { steps: { reviewer: not asked, terms-of-reference: not asked } }
+    then: { steps: { panel-meets: not asked, reviewer: not asked, terms-of-reference: not asked } }
 
   death-the-review-groups-turn:
     name: A domestic homicide review cannot start until the Review Group has the outcome

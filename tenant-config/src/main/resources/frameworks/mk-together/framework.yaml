@@ -2420,6 +2420,16 @@ reviews:
           review-terms: { name: Terms of reference, takes: document, rule: MK-G-13, signs off: terms-drafted }
           changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: MK-G-13 }
           model: { name: Which review model will be used?, takes: text, for: agreed, rule: MK-G-13 }
+      panel-meets:
+        duty: Review panel meeting
+        task: Hold a meeting of the review panel
+        done: Review panel met
+        guidance: ["Review the progress, consider any drafts, and agree what must be done before the next meeting."]
+        who: mk-together-team
+        met by: meeting of dhr-panel
+        any number of times: yes
+        after: [{ recommendation: dhr }, outcome-to-review-group]
+        rule: MK-A-28
       family-contact-named: { duty: Family contact named, task: Name the lead contact for the family, done: Family contact named, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-B-10, makes: family contact }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], rule: MK-S-01, for each: family member }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: mk-together-team, after: [{ recommendation: dhr }, outcome-to-review-group], needed until: final-report, rule: MK-S-01, for each: family member, guidance: ["When they reply, add a note of what they said."] }

@@ -171,6 +171,17 @@ examples:
     when: { at: 2026-09-07 10:00, by: police-force, refer: domestic-abuse-review }
     then: { tests: { NA-D-01: yes }, due: { NA-D-07: 2026-10-07 }, steps: { scoping: open, decision: waits } }
 
+  review-panel-meets:
+    name: The panel of a full review meets as often as it needs to, and nothing waits for it
+    rules: [NA-D-09]
+    from: domestic-abuse-death
+    given:
+      - { at: 2026-09-16, do: scoping }
+      - { at: 2026-09-30 10:00, decide: decision, option: full-review, present: [community-safety/local-authority, community-safety/health, community-safety/police] }
+      - { at: 2026-10-20, do: panel-meets }
+    when: { at: 2026-12-08, do: panel-meets }
+    then: { marked: { late: none }, steps: { panel-meets: met, chair-appointed: open, terms-drafted: open } }
+
   child-killed-at-home:
     name: The domestic abuse related death of a 17-year-old comes with a warning that it is also a child's case
     rules: [NA-C-01]

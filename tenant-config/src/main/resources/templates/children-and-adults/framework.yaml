@@ -141,6 +141,17 @@ bodies:
     chair: not set
     quorum: not set
     decides by: not set
+  review-panel:
+    name: Review panel
+    rule: NA-D-09
+    seats:
+      local-authority: { name: Local authority, agency: council, deputy: yes }
+      health: { name: Health, agency: care-board, deputy: yes }
+      police: { name: Police, agency: police-force, deputy: yes }
+      probation: { name: Probation, agency: probation-service, deputy: yes }
+    chair: not set
+    quorum: not set
+    decides by: not set
 
 duties:
   yearly-report:
@@ -245,7 +256,7 @@ papers:
     rule: NA-D-09
     drawn from: draft-report
     draft until: publication
-    seen by: [{ who: community-safety }, { who: business-manager }, { who: independent-reviewer }]
+    seen by: [{ who: community-safety }, { who: review-panel }, { who: business-manager }, { who: independent-reviewer }]
 
 reviews:
   rapid-review:
@@ -1076,6 +1087,16 @@ reviews:
         after: [{ decision: full-review }]
         rule: NA-D-09
         set by case: Guidance does not set a deadline.
+      panel-meets:
+        duty: Review panel meeting
+        task: Hold a meeting of the review panel
+        done: Review panel met
+        guidance: ["Review the progress, consider any drafts, and agree what must be done before the next meeting."]
+        who: business-manager
+        met by: meeting of review-panel
+        any number of times: yes
+        after: [{ decision: full-review }]
+        rule: NA-D-09
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -1091,7 +1112,7 @@ reviews:
             rule: NA-D-09
             template: [Purpose of the review, Scope and period under review, Key questions, Agencies involved, Method, Involving the family and practitioners, Timescales]
             linked from: [imrs-returned, draft-report]
-            comments from: [community-safety]
+            comments from: [community-safety, review-panel]
         set by case: The policy does not set a deadline.
       imrs-asked:
         duty: Management reviews requested
@@ -1143,12 +1164,12 @@ reviews:
             takes: document
             rule: NA-D-09
             template: [Introduction and method, About the person, What happened and why, Views of the family and practitioners, Findings, Good practice, Recommendations]
-            comments from: [community-safety, each involved agency]
+            comments from: [community-safety, review-panel, each involved agency]
           review-summary:
             name: Summary report
             takes: document
             template: [Why the review was held, What was found, What will change]
-            comments from: [community-safety]
+            comments from: [community-safety, review-panel]
         set by case: The date is agreed with the author.
         day set by: business-manager
       report-sign-off:

@@ -75,7 +75,7 @@ variations:
       agencies: probation-service
       outside: [home-office, abuse-commissioner]
       facts: close-person
-      bodies: community-safety
+      bodies: [community-safety, review-panel]
       papers: [domestic-abuse-review-drafts, joint-review-drafts]
       reviews: domestic-abuse-review
       reviews.adult-review.steps: [joint-report, joint-sign-off]

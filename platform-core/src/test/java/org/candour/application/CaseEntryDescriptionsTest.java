@@ -65,6 +65,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.Sitting;
+import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.learning.AttendeeRole;
 import org.candour.domain.learning.SurveyAudience;
@@ -124,7 +125,7 @@ class CaseEntryDescriptionsTest {
       21 Conflict of interest declared: Mo Field | They can no longer see this case.
       22 Conflict of interest ended: Mo Field
       23 Declaration made: Mo Field
-      24 Mo Field requested access to the case
+      24 Access requested for Mo Field
       25 Mo Field was granted access to the case | Access ends after 1 April 2026.
       26 Access request refused: Mo Field
       27 Access ended: Ash Ford
@@ -267,6 +268,7 @@ class CaseEntryDescriptionsTest {
       160 Pause in contact with the family ended
       161 Parallel proceedings updated
       162 Referral taken on by the business unit
+      163 Target set: What happens next | 23 March 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -517,7 +519,8 @@ class CaseEntryDescriptionsTest {
             LocalDate.of(2026, 3, 2), LocalDate.of(2026, 3, 20), Map.of()),
         new ContactEvent.ContactResumed(),
         new ProceedingsEvent.ProceedingsUpdated(Map.of()),
-        new ReviewEvent.ReferralTakenOn());
+        new ReviewEvent.ReferralTakenOn(),
+        new TargetEvent.TargetSet("r1", "what-next", Optional.of(LocalDate.of(2026, 3, 23))));
   }
 
   private static Sitting sitting() {

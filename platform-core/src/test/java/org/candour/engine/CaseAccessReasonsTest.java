@@ -292,6 +292,11 @@ class CaseAccessReasonsTest {
           REFERRED
               .by(PeopleFixtures.MANAGER)
               .isRefused(new AccessRequested(PeopleFixtures.CLERK, because("A sibling."))),
+          "This case has no panel for them to join.");
+      assertMessages(
+          REFERRED
+              .by(PeopleFixtures.CLERK)
+              .isRefused(new AccessRequested(PeopleFixtures.MANAGER, because("A sibling."))),
           "You cannot request access for another person.");
     }
 
@@ -394,7 +399,7 @@ class CaseAccessReasonsTest {
               any -> Set.of(PeopleFixtures.INSPECTOR),
               person -> false,
               summary.leftAgenda(),
-              summary.reviewers());
+              summary.guests());
       BodyFile bodyFile = sessions.bodyFile();
       BodyFile knowing =
           new BodyFile(

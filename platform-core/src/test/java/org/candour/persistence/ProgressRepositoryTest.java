@@ -137,6 +137,7 @@ class ProgressRepositoryTest {
     questions.put("TaskRepository.undated", List.of(OWNER, true, NOW, 5));
     questions.put("TaskRepository.mostNeeded", List.of(OWNER, UndatedOrder.byNeed(NOW), 5));
     questions.put("TaskRepository.everyonesDated", List.of(OWNER, List.of(Kind.values()), NOW, 5));
+    questions.put("TaskRepository.withUnitTargets", List.of(OWNER, NOW, 5));
     questions.put("TaskRepository.dated", List.of(OWNER, DueFilter.all(), NOW, 1));
     questions.put("TaskRepository.pressing", List.of(OWNER, NOW, NOW, 1, 5));
     questions.put("TaskRepository.countDated", List.of(OWNER, DueFilter.all(), NOW, 5L));

@@ -25,6 +25,7 @@ import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.command.TargetCommand;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -115,6 +116,7 @@ public final class CaseCommandParser {
           Map.entry("start-delay", CaseCommandParser::startDelay),
           Map.entry("review-delay", CaseCommandParser::reviewDelay),
           Map.entry("end-delay", CaseCommandParser::endDelay),
+          Map.entry("set-targets", CaseCommandParser::setTargets),
           Map.entry("pass-to-area", CaseCommandParser::passOn),
           Map.entry("set-aside", CaseCommandParser::setAside),
           Map.entry("set-aside-review", CaseCommandParser::endReviewEarly),
@@ -372,6 +374,15 @@ public final class CaseCommandParser {
 
   private static CaseCommand endDelay(JsonRequest json, Framework framework) {
     return new DelayCommand.EndDelay(json.text("review"), json.day("ended"));
+  }
+
+  private static CaseCommand setTargets(JsonRequest json, Framework framework) {
+    return new TargetCommand.SetTargets(
+        json.objects(
+            "targets",
+            target ->
+                new TargetCommand.SetTargets.Target(
+                    target.text("review"), target.text("step"), target.optionalDay("on"))));
   }
 
   private static CaseCommand passOn(JsonRequest json, Framework framework) {

@@ -2,10 +2,12 @@ package org.candour.api.cases;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.api.common.problem.ReasonResponse;
 import org.candour.api.common.problem.RuleResponse;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.StepTarget;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -49,6 +51,7 @@ public record ReviewResponse(
     Optional<NationalDeadlineResponse> nationalDeadline,
     List<DelayResponse> delays,
     Optional<String> delayReason,
+    Optional<Map<String, LocalDate>> targets,
     Optional<ProgressResponse> progress) {
 
   /** The national date beside the local one. */
@@ -111,6 +114,7 @@ public record ReviewResponse(
         view.nationalDeadline(review).map(NationalDeadlineResponse::of),
         reads ? review.delays().stream().map(DelayResponse::of).toList() : List.of(),
         review.delay().filter(open -> reads).flatMap(open -> view.delayReason(review)),
+        Optional.of(StepTarget.daysIn(view, review)).filter(days -> !days.isEmpty()),
         reads
             ? Optional.of(
                 ProgressResponse.of(

@@ -219,7 +219,8 @@ class CanaryCoverageTest {
           Map.entry(Canary.CONFLICT_END_REASON, "EndConflict ConflictEnded"),
           Map.entry(Canary.LIFT_REASON, "LiftProtection ProtectionReviewed"),
           Map.entry(Canary.ALLOW_REASON, "AllowPhrase"),
-          Map.entry(Canary.GRANTED_REQUEST_REASON, "RequestAccess AccessRequested"),
+          Map.entry(
+              Canary.GRANTED_REQUEST_REASON, "RequestAccess RequestPanelAccess AccessRequested"),
           Map.entry(
               Canary.ACCESS_REFUSAL_REASON,
               "RefuseAccess AccessRefused ApproveAccessDecision AccessDecisionApproved"),

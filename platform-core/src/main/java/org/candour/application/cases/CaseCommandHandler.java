@@ -21,6 +21,7 @@ import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.command.TargetCommand;
 import org.candour.application.common.disclosure.DisclosureGate;
 import org.candour.application.common.disclosure.MaskedEdits;
 import org.candour.application.common.journal.JournalWriter;
@@ -311,6 +312,9 @@ public record CaseCommandHandler(CommandContext context) {
       CaseRow row, PartnershipData.StoredJournal journal, CaseCommand command) {
     if (command instanceof DelayCommand delayCommand) {
       return List.of(DelayEventMapper.eventFor(delayCommand));
+    }
+    if (command instanceof TargetCommand.SetTargets targets) {
+      return TargetEventMapper.eventsFor(targets);
     }
     if (command instanceof ReviewCommand reviewCommand) {
       return new ReviewEventMapper(context, row, journal).eventsFor(reviewCommand);

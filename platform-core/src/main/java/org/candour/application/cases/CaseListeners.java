@@ -57,7 +57,7 @@ final class CaseListeners {
 
   private static void enqueueMail(CommandContext context, CaseUpdate update) {
     new AssignmentNotifier(context, update.caseId(), update.journal(), update.after())
-        .enqueue(update.appended(), update.before(), update.derived().tasks());
+        .enqueue(update.appended(), update.before(), update.derived());
   }
 
   /** Also called on its own after an erasure, which runs no other listener. */

@@ -19,9 +19,9 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.participants.ReviewPanels;
 
 /** Updates the cases and matters that a change to one of a body's meetings affects. */
 record MeetingFollowUp(MeetingCommandHandler work) {
@@ -93,15 +93,20 @@ record MeetingFollowUp(MeetingCommandHandler work) {
 
   private void completeDuties(MeetingStatus.ItemStanding item, EventTime held) {
     CaseRow row = work.caseOf(item);
-    List<StepStatus> steps =
-        work.change()
+    List<StepStatus> duties =
+        work
+            .change()
             .data()
             .cases()
             .load(row, work.now())
             .assessment()
             .review(item.review())
-            .map(ReviewStatus::steps)
-            .orElse(List.of());
+            .stream()
+            .flatMap(
+                review ->
+                    review.steps().stream().filter(duty -> ReviewPanels.canMeet(review, duty)))
+            .filter(duty -> isMetByMeeting(duty.step()))
+            .toList();
     CommandOptions options =
         held.day().isBefore(LondonTime.dayOf(work.now()))
             ? new CommandOptions(
@@ -113,10 +118,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
             : CommandOptions.now();
     CaseCommandHandler cases =
         new CaseCommandHandler(new CommandContext(work.change().request(), options));
-    for (StepStatus step : steps) {
-      if (step.state() != StepStatus.State.OPEN || !isMetByMeeting(step.step())) {
-        continue;
-      }
+    for (StepStatus step : duties) {
       PartnershipData.StoredJournal journal =
           work.change().data().cases().load(row, work.now()).journal();
       ProgressEvent.StepDone done =

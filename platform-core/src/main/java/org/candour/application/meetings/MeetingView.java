@@ -212,5 +212,11 @@ public record MeetingView(
       String stepName,
       boolean opens,
       List<VisibleChallenge> challenges,
-      List<PersonId> undeclared) {}
+      List<PersonId> undeclared) {
+
+    /** Whether the meeting has an outcome to choose, and is not only to discuss the case. */
+    public boolean isForDecision() {
+      return !options.isEmpty();
+    }
+  }
 }

@@ -98,7 +98,7 @@ record MeetingViewBuilder(RequestContext request) {
   private boolean seesDetails(MeetingStatus whole, BodyFile bodyFile, List<Invitee> expected) {
     return administers(whole)
         || (!expected.isEmpty()
-            && !new Invitees(bodyFile, whole).isFormerReviewer(request.person(), request.now()));
+            && !new Invitees(bodyFile, whole).isFormerGuest(request.person(), request.now()));
   }
 
   private boolean administers(MeetingStatus meeting) {

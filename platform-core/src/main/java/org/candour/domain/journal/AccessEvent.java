@@ -50,7 +50,10 @@ public sealed interface AccessEvent extends JournalEvent {
     }
   }
 
-  /** A person requested access to the case. The reason is a personal value. */
+  /**
+   * A person requested access to the case or, if the entry is another's, the business unit
+   * requested it for a guest of the case's panel. The reason is a personal value.
+   */
   @Stored("access-asked")
   record AccessRequested(PersonId person, Map<String, Value> answers) implements AccessEvent {
     public AccessRequested {

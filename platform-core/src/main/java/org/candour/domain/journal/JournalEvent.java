@@ -61,6 +61,7 @@ public sealed interface JournalEvent
         ScrutinyAuditEvent,
         ScrutinyEvent,
         StepEvent,
+        TargetEvent,
         WebhookEvent {
   /** Returns the event's answers by field id. */
   default Map<String, Value> answers() {

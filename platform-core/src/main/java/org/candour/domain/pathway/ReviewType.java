@@ -129,6 +129,18 @@ public record ReviewType(
     return concept.equals("escalation");
   }
 
+  /**
+   * Whether a duty is only ever a link, and never a task: a group's meeting or a matter's entry
+   * that can be recorded at any time, has no date and holds nothing up.
+   */
+  public boolean isAtWill(Step step) {
+    return (step.isRepeatableMeeting() || (isMatter() && step.items().anyNumberOfTimes()))
+        && step.limits().isEmpty()
+        && steps().stream()
+            .flatMap(later -> later.guard().prerequisites())
+            .noneMatch(after -> after.step().equals(step.id()));
+  }
+
   public boolean isDeathNotice() {
     return concept.equals("notice of a death");
   }

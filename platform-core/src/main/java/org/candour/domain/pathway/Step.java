@@ -103,6 +103,13 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     return this instanceof Obligation duty ? duty.completion().doneWith() : Optional.empty();
   }
 
+  /** Whether it is a duty that a group meets by meeting about the case, any number of times. */
+  default boolean isRepeatableMeeting() {
+    return this instanceof Obligation duty
+        && duty.metByMeetingOf().isPresent()
+        && items().anyNumberOfTimes();
+  }
+
   /** Returns the type of review whose opening in the same case completes this duty. */
   default Optional<String> opens() {
     return this instanceof Obligation duty ? duty.completion().opens() : Optional.empty();

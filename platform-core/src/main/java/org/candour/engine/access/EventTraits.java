@@ -90,6 +90,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.journal.WebhookEvent;
 
 /**
@@ -263,6 +264,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(PrivacyEvent.PrivacyNoticeSaved.class, AUDITORS, CONFINED, ORIGINAL);
     row(ProceedingsEvent.ProceedingsUpdated.class, REVIEW, CONFINED, MAY_QUOTE);
     row(ProgressEvent.StepDatePlanned.class, TASK, NO_TEXT, ORIGINAL);
+    row(TargetEvent.TargetSet.class, REVIEW, NO_TEXT, ORIGINAL);
     row(ProgressEvent.DeadlineExtended.class, TASK, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.NoticeSent.class, TASK, NO_TEXT, ORIGINAL);
     row(ProgressEvent.PackSent.class, TASK, NO_TEXT, ORIGINAL);

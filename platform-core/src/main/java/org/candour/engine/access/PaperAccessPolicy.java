@@ -14,6 +14,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.SeenSubjects;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
@@ -67,7 +69,8 @@ public record PaperAccessPolicy(
                 access ->
                     access.owner() instanceof Owner.EachInvolvedAgency
                         ? representsInvolvedAgency(person, authority)
-                        : access.owner().isHeldBy(person, authority.day(), seats))
+                        : access.owner().isHeldBy(person, authority.day(), seats)
+                            || isGuestOf(access.owner(), person))
             .filter(
                 access ->
                     new ReviewRoles(caseFile, review).admits(access.owner(), person, authority))
@@ -160,5 +163,13 @@ public record PaperAccessPolicy(
         caseFile.journal(),
         at,
         SeenSubjects.of(Family.of(caseFile.journal(), at), caseFile.journal()));
+  }
+
+  /** A guest who joins a panel for this case sees the papers that its members see. */
+  private boolean isGuestOf(Owner owner, PersonId person) {
+    return owner instanceof Owner.OfBody group
+        && new ReviewPanels(caseFile, review)
+            .guestsOf(group.body(), new AtInstant(at))
+            .contains(person);
   }
 }

@@ -36,6 +36,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewType;
@@ -117,6 +118,9 @@ public final class ReviewJournalIndex {
     }
     if (event instanceof DelayEvent delayEvent) {
       return Optional.of(delayEvent.review());
+    }
+    if (event instanceof TargetEvent.TargetSet target) {
+      return Optional.of(target.review());
     }
     if (event instanceof AuditEvent auditEvent) {
       return Optional.of(auditEvent.review());

@@ -23,6 +23,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
@@ -168,16 +169,39 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   // --- access requests ---
 
   private void validateRequest(AccessRequested accessAsked) {
-    if (!isCaller(accessAsked.person())) {
+    boolean own = isCaller(accessAsked.person());
+    if (!own && !context.isBusinessUnit()) {
       result.addViolation(Reason.authority("You cannot request access for another person."));
+    } else if (!own) {
+      result.addViolation(checkPanelGuest(accessAsked.person()));
     }
     if (record().waiting().containsKey(accessAsked.person())) {
       result.addViolation(
           Reason.integrity("person", "This request is already awaiting a decision."));
     }
     if (blank(accessAsked.answers())) {
-      result.addViolation(Reason.input(AccessRecord.REASON, "Enter why you need access."));
+      result.addViolation(
+          Reason.input(
+              AccessRecord.REASON, "Enter why " + (own ? "you" : "they") + " need access."));
     }
+  }
+
+  private Optional<Reason> checkPanelGuest(PersonId person) {
+    if (ReviewPanels.ableToMeet(context.assessment()).isEmpty()) {
+      return Optional.of(
+          Reason.integrity("person", "This case has no panel for them to join.")
+              .withRemedy("Ask them to request access themselves."));
+    }
+    if (context.authority().appointments().heldBy(person, today()).isEmpty()) {
+      return Optional.of(
+          Reason.integrity("person", "That person has no role in this partnership.")
+              .withRemedy("Add them to the partnership first."));
+    }
+    return record().excluded().containsKey(person)
+        ? Optional.of(
+            Reason.integrity("person", "That person has a conflict of interest in this case.")
+                .withRemedy("Select a different person."))
+        : Optional.empty();
   }
 
   private static boolean blank(Map<String, Value> answers) {

@@ -37,6 +37,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.actions.ActionValidator;
 import org.candour.engine.actions.ProposalValidator;
@@ -138,6 +139,8 @@ final class CaseEventValidator {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof LeadEvent.LeadOfficerSet set) {
       LeadValidator.validate(set, context, caseFile, result);
+    } else if (event instanceof TargetEvent.TargetSet target) {
+      TargetValidator.validate(target, context, result);
     } else if (event instanceof LogEvent logEvent) {
       new LogValidator(context, caseFile, result).validate(logEvent);
     } else if (event instanceof FileEvent.FilePackChoiceMade choice) {

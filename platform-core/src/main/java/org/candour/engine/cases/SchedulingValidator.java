@@ -13,6 +13,7 @@ import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.validation.ValidationResult;
 
 /**
@@ -67,7 +68,8 @@ final class SchedulingValidator {
   /** A duty that a meeting meets puts the case on the agenda without a decision to make. */
   private static void validateProgressItem(
       DecisionScheduled planned, StepStatus status, CaseContext context, ValidationResult result) {
-    if (status.isDone()) {
+    ReviewStatus review = context.assessment().review(planned.review()).orElseThrow();
+    if (status.isDone() && !ReviewPanels.canMeet(review, status)) {
       result.addViolation(
           Reason.integrity("step", "“" + status.step().name() + "” needs no further meeting."));
     }

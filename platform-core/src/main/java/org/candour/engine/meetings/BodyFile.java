@@ -103,7 +103,8 @@ public record BodyFile(
    * @param excludedAt who had a conflict of interest at an instant, and so stood aside
    * @param mustDeclare whether a person has yet to make the case's declarations
    * @param leftAgenda whether an item is no longer for a meeting that starts at that time
-   * @param reviewers the reviewers whom an item invites to a meeting that starts at that time
+   * @param guests the reviewers and the panel's guests whom an item invites to a meeting that
+   *     starts at that time
    */
   public record CaseSummary(
       Facts facts,
@@ -112,7 +113,7 @@ public record BodyFile(
       Function<Instant, Set<PersonId>> excludedAt,
       Predicate<PersonId> mustDeclare,
       BiPredicate<ItemListed, EventTime> leftAgenda,
-      BiFunction<MeetingStatus.ItemStanding, EventTime, List<PersonId>> reviewers) {
+      BiFunction<MeetingStatus.ItemStanding, EventTime, List<PersonId>> guests) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
@@ -124,7 +125,7 @@ public record BodyFile(
 
     private CaseSummary withConflictsToday() {
       return new CaseSummary(
-          facts, versions, types, any -> excluded(), mustDeclare, leftAgenda, reviewers);
+          facts, versions, types, any -> excluded(), mustDeclare, leftAgenda, guests);
     }
 
     /** Creates a summary without review types. */

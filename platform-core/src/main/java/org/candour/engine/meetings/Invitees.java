@@ -31,8 +31,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * The people expected at a meeting, with their replies: the body's members, anyone invited to an
- * item, and the reviewer of a review that is on the agenda. The holder of a conditional seat is
- * expected only once a case that has that seat is on the agenda.
+ * item, and the reviewer and the panel's guests of a review that is on the agenda. The holder of a
+ * conditional seat is expected only once a case that has that seat is on the agenda.
  */
 public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
 
@@ -101,10 +101,11 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   /**
-   * Returns whether a person was expected only as a reviewer, and has left that post since the
-   * meeting began. They stay in its record, but are no longer told where it is or how to join.
+   * Returns whether a person was expected only as a reviewer or a panel's guest, and has ceased to
+   * be one since the meeting began. They stay in its record, but are no longer told where it is or
+   * how to join.
    */
-  public boolean isFormerReviewer(PersonId person, Instant now) {
+  public boolean isFormerGuest(PersonId person, Instant now) {
     return now.isAfter(meeting.startsAt().last())
         && isGuest(person, meeting.startsAt())
         && !isGuest(person, new AtInstant(now))
@@ -148,14 +149,14 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   private Stream<PersonId> guests(MeetingStatus.ItemStanding item, EventTime when) {
-    return Stream.concat(item.invited().stream(), reviewers(item, when));
+    return Stream.concat(item.invited().stream(), guestsOfCase(item, when));
   }
 
-  private Stream<PersonId> reviewers(MeetingStatus.ItemStanding item, EventTime when) {
+  private Stream<PersonId> guestsOfCase(MeetingStatus.ItemStanding item, EventTime when) {
     return Stream.ofNullable(bodyFile.cases().get(item.caseId()))
         .flatMap(
             summary ->
-                summary.reviewers().apply(item, when).stream()
+                summary.guests().apply(item, when).stream()
                     .filter(person -> !summary.excluded().contains(person)));
   }
 

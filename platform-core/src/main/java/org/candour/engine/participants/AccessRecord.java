@@ -3,6 +3,8 @@ package org.candour.engine.participants;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param blind the people who are auditing the case blind, and since when
  * @param waiting the pending access requests, by person
  * @param given the last day (inclusive) of each person's granted access
+ * @param panelGuests those among them for whom the business unit requested it
  * @param declared the ids of the framework declarations that each person has made
  * @param parts the representatives of each agency, by agency id
  */
@@ -40,6 +43,7 @@ public record AccessRecord(
     Map<PersonId, EventTime> blind,
     Map<PersonId, PendingRequest> waiting,
     Map<PersonId, LocalDate> given,
+    Set<PersonId> panelGuests,
     Map<PersonId, Set<String>> declared,
     Map<String, Representatives> parts) {
 
@@ -69,8 +73,13 @@ public record AccessRecord(
     }
   }
 
-  /** A pending access request. */
-  public record PendingRequest(PersonId person, EventTime asked, Optional<String> reason) {}
+  /**
+   * A pending access request.
+   *
+   * @param forPanel whether the business unit made it, to add the person to the case's panel
+   */
+  public record PendingRequest(
+      PersonId person, EventTime asked, Optional<String> reason, boolean forPanel) {}
 
   /** The answer key that holds the reason in access events. */
   public static final String REASON = "reason";
@@ -82,6 +91,7 @@ public record AccessRecord(
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
+            new LinkedHashSet<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>());
     for (KnownEntry known : journal.known()) {
@@ -111,14 +121,24 @@ public record AccessRecord(
     } else if (event instanceof AccessRequested accessAsked) {
       waiting.put(
           accessAsked.person(),
-          new PendingRequest(accessAsked.person(), known.happened(), reason(accessAsked)));
+          new PendingRequest(
+              accessAsked.person(),
+              known.happened(),
+              reason(accessAsked),
+              !known.entry().metadata().by().person().equals(accessAsked.person())));
     } else if (event instanceof AccessGranted accessGiven) {
-      waiting.remove(accessGiven.person());
+      PendingRequest request = waiting.remove(accessGiven.person());
+      if (request != null && request.forPanel()) {
+        panelGuests.add(accessGiven.person());
+      } else {
+        panelGuests.remove(accessGiven.person());
+      }
       given.put(accessGiven.person(), accessGiven.until());
     } else if (event instanceof AccessRefused accessRefused) {
       waiting.remove(accessRefused.person());
     } else if (event instanceof AccessRevoked accessEnded) {
       given.remove(accessEnded.person());
+      panelGuests.remove(accessEnded.person());
     } else if (event instanceof RepresentativeAdded takesPart) {
       parts.put(
           takesPart.agency(),
@@ -154,6 +174,13 @@ public record AccessRecord(
     return value != null && value.open() instanceof Value.Text text
         ? Optional.of(text.text())
         : Optional.empty();
+  }
+
+  /** Returns the panel's guests whose access covers the day, and who have no conflict. */
+  public List<PersonId> panelGuestsOn(LocalDate day) {
+    return panelGuests.stream()
+        .filter(person -> hasGrantOn(person, day) && !excluded().containsKey(person))
+        .toList();
   }
 
   /** Returns whether a person's granted access covers the day. */

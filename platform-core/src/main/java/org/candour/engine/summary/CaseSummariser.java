@@ -83,7 +83,8 @@ public final class CaseSummariser {
             .flatMap(due -> due.dueBefore().stream())
             .filter(due -> !DueDates.hasPassed(due, assessment.about()))
             .min(Comparator.naturalOrder()),
-        new OwedTaskReader(caseFile, assessment, entries).read(tasks),
+        new OwedTaskReader(caseFile, assessment, entries)
+            .read(new CaseTasks(caseFile, assessment).withoutTargets(tasks)),
         DutyWork.of(assessment, entries.stream().map(KnownEntry::entry).toList())
             .filter(DutyWork::underWay));
   }

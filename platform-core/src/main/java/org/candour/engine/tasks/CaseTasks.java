@@ -27,6 +27,7 @@ import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ClockSnapshot;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.TaskTargets;
 import org.candour.engine.validation.Authority;
 
 /** Derives the tasks of a case, and says whose they are. It does not check access. */
@@ -37,6 +38,23 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
 
   /** Returns every task in order of rank, including those that are queued or still ahead. */
   public List<Task> all() {
+    return all(targets());
+  }
+
+  /**
+   * Returns the tasks as they would be if the business unit had set no targets.
+   *
+   * @param all the result of {@link #all()}, which serves for most cases
+   */
+  public List<Task> withoutTargets(List<Task> all) {
+    return targets().days().isEmpty() ? all : all(TaskTargets.NONE);
+  }
+
+  private TaskTargets targets() {
+    return TaskTargets.in(caseFile.journal().asOf(assessment.knownAt()));
+  }
+
+  private List<Task> all(TaskTargets targets) {
     List<PendingTask> pending = PendingTask.in(assessment);
     Leavers leavers =
         new Leavers(
@@ -66,6 +84,7 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
               .filter(task -> documents.stream().noneMatch(release -> replaces(release, task)))
               .filter(task -> !joint.repeatsRequest(task))
               .flatMap(task -> leavers.reassign(task).stream())
+              .map(task -> withTarget(task, review, targets))
               .map(needs::applyTo)
               .map(
                   task ->
@@ -114,6 +133,17 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
                       paused)));
     }
     return List.copyOf(ranked);
+  }
+
+  private static Task withTarget(Task task, ReviewStatus review, TaskTargets targets) {
+    if (targets.days().isEmpty() || task.dueBefore().isPresent() || !task.kind().isStep()) {
+      return task;
+    }
+    return review
+        .step(task.step())
+        .flatMap(step -> targets.of(review, step))
+        .map(day -> task.dueBy(Optional.of(Task.Due.unitTarget(day))))
+        .orElse(task);
   }
 
   /** Returns the tasks on documents, as they were given to the people who were asked. */

@@ -43,7 +43,9 @@ record StepTasks(
     MeetingTasks meetings = new MeetingTasks(caseFile.journal(), assessment.facts(), review);
     List<Task> tasks = new ArrayList<>();
     for (StepStatus status : review.steps()) {
-      if (status.isDone() || isAtWill(status) || hasNoProgressToReport(status)) {
+      if (status.isDone()
+          || review.type().isAtWill(status.step())
+          || hasNoProgressToReport(status)) {
         continue;
       }
       if (status.asksMembers() && meetings.meeting(status).isEmpty()) {
@@ -189,16 +191,6 @@ record StepTasks(
                         Task.Kind.CONFIRM_DETAILS,
                         TaskOwner.BUSINESS_UNIT,
                         "Confirm whether this applies: " + status.step().name()));
-  }
-
-  /** In a matter, a duty that can be recorded at any time and has no date is only a link. */
-  private boolean isAtWill(StepStatus status) {
-    return review.type().isMatter()
-        && status.step().items().anyNumberOfTimes()
-        && status.step().limits().isEmpty()
-        && review.type().steps().stream()
-            .flatMap(later -> later.guard().prerequisites())
-            .noneMatch(after -> after.step().equals(status.step().id()));
   }
 
   /** A progress report that has no interval is a task again only when an action has moved on. */

@@ -197,6 +197,9 @@ public record Task(
       boolean national,
       boolean ofReview) {
 
+    /** The rule of a target that the business unit set. No real rule has such an id. */
+    public static final String SET_BY_UNIT = "set by the unit";
+
     /** Creates a date without its history. */
     public Due(Instant before, boolean target, String rule) {
       this(before, target, rule, DueDates.of(LondonTime.lastDay(before)), false, false);
@@ -208,6 +211,14 @@ public record Task(
 
     public static Due endOf(LocalDate day, boolean target) {
       return new Due(LondonTime.endOf(day), target, "");
+    }
+
+    static Due unitTarget(LocalDate day) {
+      return new Due(LondonTime.endOf(day), true, SET_BY_UNIT);
+    }
+
+    public boolean isSetByUnit() {
+      return rule.equals(SET_BY_UNIT);
     }
 
     /** Returns an action's date, which a late postponement does not move. */

@@ -55,7 +55,7 @@ record AccessEntryFormatter(CaseNames names) {
           declared(declarationsMade));
     }
     if (event instanceof AccessRequested accessAsked) {
-      return EntryText.of(names.person(accessAsked.person()) + " requested access to the case");
+      return EntryText.of("Access requested for " + names.person(accessAsked.person()));
     }
     if (event instanceof AccessGranted accessGiven) {
       return EntryText.of(

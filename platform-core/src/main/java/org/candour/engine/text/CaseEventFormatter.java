@@ -34,6 +34,8 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
+import org.candour.domain.journal.TargetEvent;
+import org.candour.domain.time.LondonTime;
 
 /** Dispatches each event in a case's journal to the formatter of its feature. */
 final class CaseEventFormatter {
@@ -111,6 +113,13 @@ final class CaseEventFormatter {
           set.lead()
               .map(lead -> names.people().apply(lead) + " became the lead officer")
               .orElse("Lead officer removed"));
+    }
+    if (event instanceof TargetEvent.TargetSet target) {
+      String step = names.step(target.review(), target.step());
+      return target
+          .on()
+          .map(day -> EntryText.of("Target set: " + step, LondonTime.format(day) + "."))
+          .orElse(EntryText.of("Target removed: " + step));
     }
     if (event instanceof LogEvent logEvent) {
       return new LogEntryFormatter(names).text(logEvent);

@@ -236,6 +236,7 @@ public final class UnderWayOutline {
   private static boolean isListed(Step step) {
     return !step.isReplaced()
         && step.doneWith().isEmpty()
+        && !step.isRepeatableMeeting()
         && !step.concernsCosts()
         && !(step instanceof Step.Obligation duty && duty.byReferral())
         && step.items()

@@ -338,11 +338,30 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       List<Task.Kind> kinds,
       Instant now,
       int maximum) {
+    return soonest(
+        partnership, scope, "open_task_purpose", due(DueFilter.all(), now).among(kinds), maximum);
+  }
+
+  @Override
+  public List<OpenTaskItem> withUnitTargets(
+      PartnershipId partnership, AccessScope scope, Instant now, int maximum) {
+    Condition targets = due(DueFilter.all(), now).and("r.rule = ?", Task.Due.SET_BY_UNIT);
+    return soonest(partnership, scope, "open_task_rule", targets, maximum);
+  }
+
+  private List<OpenTaskItem> soonest(
+      PartnershipId partnership,
+      AccessScope scope,
+      String index,
+      Condition condition,
+      int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
         SELECT
-            + " from open_task r force index (open_task_purpose) where r.partnership = ?"
-            + due(DueFilter.all(), now).among(kinds).in(partnership, scope, values)
+            + " from open_task r force index ("
+            + index
+            + ") where r.partnership = ?"
+            + condition.in(partnership, scope, values)
             + " order by "
             + BY_DATE
             + " limit ?";

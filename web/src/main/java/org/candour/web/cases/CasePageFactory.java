@@ -36,7 +36,8 @@ public record CasePageFactory(CaseView view) {
             .map(r -> ReviewPanel.of(r, view, now()))
             .filter(ReviewPanel::hasApplicableSteps)
             .toList(),
-        withheldReasons());
+        withheldReasons(),
+        List.of());
   }
 
   /** Returns the meeting records with open findings that the user can confirm or dispute. */

@@ -11,6 +11,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.web.common.Urls;
 
 /**
@@ -19,6 +20,7 @@ import org.candour.web.common.Urls;
  * @param step the id of the decision
  * @param due its earliest deadline; empty if it has none yet
  * @param booked whether it already has a meeting that is not over
+ * @param atWill whether the group meets as often as it needs to, and nothing waits for it
  */
 public record MeetingBooking(
     String review,
@@ -27,11 +29,12 @@ public record MeetingBooking(
     String body,
     String due,
     String href,
-    boolean booked) {
+    boolean booked,
+    boolean atWill) {
   /** Returns the bookings that the user may make in a case. */
   public static List<MeetingBooking> all(CaseView view) {
     return view.assessment().reviews().stream()
-        .flatMap(review -> bookableSteps(view, review).map(step -> of(view, review.review(), step)))
+        .flatMap(review -> bookableSteps(view, review).map(step -> of(view, review, step)))
         .toList();
   }
 
@@ -41,11 +44,13 @@ public record MeetingBooking(
             .filter(offer -> view.canBookMeeting(review.review(), offer))
             .flatMap(offer -> review.step(offer.step()).stream());
     return Stream.concat(
-        decisions, review.steps().stream().filter(step -> canBookProgressMeeting(view, step)));
+        decisions,
+        review.steps().stream().filter(step -> canBookProgressMeeting(view, review, step)));
   }
 
-  private static boolean canBookProgressMeeting(CaseView view, StepStatus step) {
-    return step.state() == StepStatus.State.OPEN
+  private static boolean canBookProgressMeeting(
+      CaseView view, ReviewStatus review, StepStatus step) {
+    return ReviewPanels.canMeet(review, step)
         && meetingBody(view, step).isPresent()
         && view.caller().canBookMeetings();
   }
@@ -57,7 +62,8 @@ public record MeetingBooking(
         : Optional.empty();
   }
 
-  private static MeetingBooking of(CaseView view, String review, StepStatus step) {
+  private static MeetingBooking of(CaseView view, ReviewStatus status, StepStatus step) {
+    String review = status.review();
     String id = step.step().id();
     return new MeetingBooking(
         review,
@@ -77,8 +83,7 @@ public record MeetingBooking(
             .filter(meeting -> meeting.review().equals(review) && meeting.step().equals(id))
             .anyMatch(
                 meeting ->
-                    view.assessment()
-                        .about()
-                        .isBefore(LondonTime.endOf(meeting.startsAt().day()))));
+                    view.assessment().about().isBefore(LondonTime.endOf(meeting.startsAt().day()))),
+        status.type().isAtWill(step.step()));
   }
 }

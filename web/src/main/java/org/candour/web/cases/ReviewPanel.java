@@ -1,13 +1,16 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.StepTarget;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.journal.CaseMigrationEvent.CaseMigrated;
 import org.candour.domain.journal.Provenance;
@@ -66,7 +69,7 @@ public record ReviewPanel(
    *
    * @param stage the name of the current stage; empty if there is none, or the reader cannot know
    *     it
-   * @param rows those that can be worked on or planned, or that already have a due date
+   * @param rows those that can be worked on or planned, or that already have a due date or a target
    */
   public record Steps(String stage, List<StageView> stages, List<StepRow> rows) {}
 
@@ -134,18 +137,22 @@ public record ReviewPanel(
     ReviewProgress progress = ReviewProgress.of(review, view.assessment().about());
     Optional<ReviewStage> stage = progress.currentStage();
     List<StepRow> rows = new ArrayList<>();
+    Map<String, LocalDate> targets = StepTarget.daysIn(view, review);
     for (StepStatus status : review.stepsAsDrawn()) {
       if (status.state() == StepStatus.State.NOT_ASKED
           || status.step().sameAs().isPresent()
+          || (status.step().isRepeatableMeeting() && review.type().isAtWill(status.step()))
           || (status.step().doneWith().isPresent() && status.due().isEmpty())
           || view.assessment().concernsOtherCases(review, status)) {
         continue;
       }
-      StepRow row = StepRow.of(view, review, status);
+      Optional<LocalDate> target = Optional.ofNullable(targets.get(status.step().id()));
+      StepRow row = StepRow.of(view, review, status, target);
       boolean isDateInStage =
           status.step().doneWith().isPresent()
               && stage.filter(found -> found.contains(status.step().id())).isPresent();
       if (row.hasLinks()
+          || target.isPresent()
           || ReviewProgress.isActionable(status)
           || (!status.isDone()
               && (isDateInStage || !waitsForStep(review, status) || isRunning(status)))) {

@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +36,15 @@ public record StepRow(
     List<DeadlineView> deadlines,
     List<String> waitsFor) {
 
-  static StepRow of(CaseView view, ReviewStatus review, StepStatus status) {
+  /**
+   * Makes a step's row.
+   *
+   * @param set the target that the business unit has set for it, if the user reads its review
+   */
+  static StepRow of(
+      CaseView view, ReviewStatus review, StepStatus status, Optional<LocalDate> set) {
     Instant now = view.assessment().about();
+    Optional<LocalDate> target = set.or(() -> targetOfTask(view, review, status));
     List<StepDeadline> open =
         status.due().stream()
             .filter(StepDeadline::isOpen)
@@ -71,7 +79,11 @@ public record StepRow(
                 + SubjectView.about(status, view).map(". "::concat).orElse(""),
         actions.url().orElse(""),
         owner(view, status, open),
-        first.map(DeadlineView::day).or(() -> dateOfTask(view, review, status)).orElse(""),
+        first
+            .map(DeadlineView::day)
+            .or(() -> target.map(day -> "Target: " + LondonTime.format(day)))
+            .or(() -> dateOfTask(view, review, status))
+            .orElse(""),
         pending(view, review, status)
             .or(
                 () ->
@@ -82,15 +94,27 @@ public record StepRow(
                                 Badge.listed(
                                     task.dueBefore().orElseThrow(), task.isOverdue(now), now)))
             .orElseGet(
-                () ->
-                    isPaused(view, status)
-                        ? badge(status, first, now).paused()
-                        : badge(status, first, now)),
+                () -> {
+                  Badge badge =
+                      target
+                          .map(day -> Badge.listed(LondonTime.endOf(day), false, now))
+                          .orElseGet(() -> badge(status, first, now));
+                  return isPaused(view, status) ? badge.paused() : badge;
+                }),
         actions.others(),
         first.isEmpty()
             ? List.of()
             : DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
         status.waitsFor().stream().map(Reason::message).toList());
+  }
+
+  /** Someone who reads only their own part of the review has the target from their task. */
+  private static Optional<LocalDate> targetOfTask(
+      CaseView view, ReviewStatus review, StepStatus status) {
+    return tasks(view, review, status).stream()
+        .filter(task -> task.timing().due().filter(Task.Due::isSetByUnit).isPresent())
+        .flatMap(task -> task.lastDay().stream())
+        .findFirst();
   }
 
   /** Dates a step that has no deadline by its task, or else by the work that needs it. */

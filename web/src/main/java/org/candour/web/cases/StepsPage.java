@@ -11,6 +11,7 @@ import org.candour.web.common.ReasonView;
  * @param findings what needs another look after a correction or a breach
  * @param recorded the meeting records that the user can confirm or dispute
  * @param unseen the reasons why some entries are withheld from the user for now
+ * @param targets the fields of the form that sets targets; none if the user cannot set any
  */
 public record StepsPage(
     CaseHeader head,
@@ -18,7 +19,12 @@ public record StepsPage(
     List<Recorded> recorded,
     List<ReviewPanel> reviews,
     List<ReviewPanel> caseDuties,
-    List<ReasonView> unseen) {
+    List<ReasonView> unseen,
+    List<TargetsForm.Field> targets) {
+  StepsPage withTargets(List<TargetsForm.Field> fields) {
+    return new StepsPage(head, findings, recorded, reviews, caseDuties, unseen, fields);
+  }
+
   /** A meeting record and the URL for confirming or disputing it. */
   public record Recorded(String title, String href) {}
 }

@@ -76,6 +76,9 @@ public enum FlashMessage {
   CONFLICT("Your conflict of interest has been recorded. You can no longer see this case."),
   DECLARED("Your declaration has been recorded."),
   ACCESS("Access to this case has been updated."),
+  PANEL_ACCESS_REQUESTED(
+      "Access has been requested. They cannot open the case until the request is agreed."),
+  TARGETS_SAVED("The targets have been saved. No one has been emailed."),
   PROTECTION_KEPT("The protection has been kept, and marked as checked."),
   PROTECTION_LIFTED("The protection has been lifted."),
   HOME_SHOWN("That home is no longer hidden."),

@@ -138,6 +138,7 @@ record AgendaForm(
         step.step().name(),
         owner.name(),
         step.escalationPosition().isPresent(),
+        step.step() instanceof Step.Obligation,
         Stream.concat(
                 view
                     .assessment()
@@ -212,6 +213,7 @@ record AgendaForm(
    * View model of the form that sets the meeting for a decision.
    *
    * @param settles whether the body settles a disagreement between the decision makers
+   * @param discusses whether the body has no decision to make
    * @param challenges the scrutineer's unanswered challenges in the case
    * @param limits the deadlines for the decision and how they were calculated
    * @param joint the other reviews of the case that await the same meeting
@@ -223,6 +225,7 @@ record AgendaForm(
       String step,
       String body,
       boolean settles,
+      boolean discusses,
       List<String> limits,
       List<Meeting> meetings,
       MeetingDateWarnings proposed,

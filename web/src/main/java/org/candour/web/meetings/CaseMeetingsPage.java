@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;
 import org.candour.web.cases.MeetingUrls;
@@ -17,9 +18,10 @@ import org.candour.web.cases.MeetingUrls;
  *
  * @param bookings the decisions for which the user may book a meeting
  * @param meetings the meetings that have the case on their agenda, the latest first
+ * @param specialistUrl where the user adds a guest to the case's panel; empty if they cannot
  */
 public record CaseMeetingsPage(
-    CaseHeader head, List<MeetingBooking> bookings, List<Meeting> meetings) {
+    CaseHeader head, List<MeetingBooking> bookings, List<Meeting> meetings, String specialistUrl) {
   /** A meeting, with the state of its papers while it is still to come. */
   public record Meeting(
       String body, String when, String href, String packUrl, boolean over, PapersPanel papers) {}
@@ -42,7 +44,10 @@ public record CaseMeetingsPage(
                 Comparator.comparing((CaseView.MeetingLink link) -> link.startsAt().start())
                     .reversed())
             .map(link -> meeting(view, link, packs.apply(link)))
-            .toList());
+            .toList(),
+        view.caller().canManageCases() && !ReviewPanels.ableToMeet(view.assessment()).isEmpty()
+            ? CaseHeader.url(view) + "/access#specialist"
+            : "");
   }
 
   private static Meeting meeting(CaseView view, CaseView.MeetingLink link, PackStatus pack) {

@@ -15,6 +15,10 @@ public final class AccessCommandParser {
       Map.of(
           "agree-access",
           AccessCommandParser::agree,
+          "request-panel-access",
+          json ->
+              new AccessCommand.RequestPanelAccess(
+                  json.person("person"), json.narrative("reason"), json.flag("advocate")),
           "give-access",
           json -> new AccessCommand.GrantAccess(json.person("person"), json.day("until")),
           "refuse-access",

@@ -22,6 +22,7 @@ public record OpenTaskResponse(
     String name,
     String owes,
     Optional<Instant> dueBefore,
+    Optional<Boolean> target,
     LocalDate waitingSince) {
 
   static OpenTaskResponse of(String reference, Task task) {
@@ -32,6 +33,7 @@ public record OpenTaskResponse(
         task.label(),
         task.owner().code(),
         task.dueBefore(),
+        Optional.of(true).filter(any -> task.isTarget()),
         task.timing().since());
   }
 

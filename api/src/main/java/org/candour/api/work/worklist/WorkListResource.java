@@ -30,7 +30,8 @@ public class WorkListResource extends AbstractResource {
     TenantUser user = caller().user();
     int number = QueryParams.page(page);
 
-    List<ListedTask> undated = number == 1 ? listService.undatedTasks(user, mineOnly) : List.of();
+    List<ListedTask> undated =
+        number == 1 ? listService.tasksWithoutDeadline(user, mineOnly) : List.of();
     return isCapped
         ? WorkListResponse.capped(listService.workCapped(user, mineOnly, number), undated)
         : WorkListResponse.of(listService.work(user, mineOnly, number), undated);

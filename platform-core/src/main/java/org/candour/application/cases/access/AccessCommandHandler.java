@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.CapacityFormatter;
 import org.candour.application.common.request.CommandContext;
@@ -22,11 +24,14 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.text.NameComparator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
@@ -43,8 +48,25 @@ record AccessCommandHandler(CaseCommandHandler cases) {
 
   Result handle(RequestContext.OpenedCase opened, AccessCommand command) {
     context().requireKnownPerson(command.person());
+    if (command instanceof AccessCommand.RequestPanelAccess request) {
+      requireSpecialist(request);
+    }
     CaseCommandHandler.UpdatedCase updated = append(opened, toEvent(command));
     return new Result(updated.row(), context().request().hasAccess(opened.row().id()));
+  }
+
+  /** The entry does not say who they are to the family, so the engine cannot check this. */
+  private void requireSpecialist(AccessCommand.RequestPanelAccess request) {
+    if (request.advocate()) {
+      throw RollbackException.refused(
+          Reason.input("advocate", "A family’s advocate cannot be given access to the case.")
+              .withRemedy("Open the meeting, and invite them as a guest for the case’s item."));
+    }
+    if (request.person().equals(context().person())) {
+      throw RollbackException.refused(
+          Reason.input("person", "You can already open this case.")
+              .withRemedy("Select a different person."));
+    }
   }
 
   private CaseCommandHandler.UpdatedCase append(
@@ -76,6 +98,9 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     }
     if (command instanceof AccessCommand.RemoveRepresentative endPart) {
       return new AccessEvent.RepresentativeRemoved(endPart.agency(), endPart.person());
+    }
+    if (command instanceof AccessCommand.RequestPanelAccess request) {
+      return new AccessEvent.AccessRequested(request.person(), reason(request.reason()));
     }
     if (command instanceof AccessCommand.GrantAccess giveAccess) {
       return new AccessEvent.AccessGranted(giveAccess.person(), giveAccess.until(), Map.of());
@@ -149,6 +174,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
             AccessEngine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
                 .map(Owner::displayText),
             declares,
+            panel(opened, record),
             JournalWriter.tag(opened.journal().head()).hex()));
   }
 
@@ -161,8 +187,28 @@ record AccessCommandHandler(CaseCommandHandler cases) {
                     name(pendingRequest.person()),
                     capacity(pendingRequest.person()),
                     pendingRequest.reason(),
-                    pendingRequest.asked()))
+                    pendingRequest.asked(),
+                    Optional.of(true).filter(any -> pendingRequest.forPanel())))
         .toList();
+  }
+
+  private Optional<AccessView.Panel> panel(RequestContext.OpenedCase opened, AccessRecord record) {
+    List<String> groups = ReviewPanels.ableToMeet(opened.assessment());
+    if (groups.isEmpty() || !context().caller().canManageCases()) {
+      return Optional.empty();
+    }
+    Authority authority = context().request().authority();
+    return Optional.of(
+        new AccessView.Panel(
+            Sentence.and(groups.stream().map(context().request()::bodyName).toList()),
+            authority
+                .appointments()
+                .on(authority.day())
+                .map(Appointment::person)
+                .filter(person -> !authority.isBusinessUnit(person))
+                .filter(person -> !record.excluded().containsKey(person))
+                .map(PersonId::value)
+                .collect(Collectors.toSet())));
   }
 
   /** A blind audit is listed only once its author can no longer end it themselves. */

@@ -14,6 +14,7 @@ import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.messaging.mail.MailService;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.access.CaseVisibilityFilter;
@@ -99,13 +100,26 @@ public record AccessService(CommandRunner runner, QueryRunner queries) {
   /** Executes an access command on a case. Unlike others, it needs no declarations first. */
   public Outcome<AccessResult> execute(
       TenantUser user, String reference, AccessCommand command, CommandOptions options) {
-    return runner.write(
-        user,
-        command,
-        options,
-        Optional.of(reference),
-        context -> handle(context, reference, command),
-        stored -> Optional.of(new AccessResult(stored, hasAccess(user, stored))));
+    Outcome<AccessResult> outcome =
+        runner.write(
+            user,
+            command,
+            options,
+            Optional.of(reference),
+            context -> handle(context, reference, command),
+            stored -> Optional.of(new AccessResult(stored, hasAccess(user, stored))));
+    if (outcome instanceof Outcome.Done && canChangeGuests(command)) {
+      new MailService(runner, queries).updateInvitations(user.partnership());
+    }
+    return outcome;
+  }
+
+  private static boolean canChangeGuests(AccessCommand command) {
+    return command instanceof AccessCommand.GrantAccess
+        || command instanceof AccessCommand.RevokeAccess
+        || command instanceof AccessCommand.ApproveAccessDecision
+        || command instanceof AccessCommand.DeclareConflict
+        || command instanceof AccessCommand.EndConflict;
   }
 
   private static CommandRunner.Written<AccessResult> handle(

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.AccessDecision;
@@ -21,6 +22,7 @@ import org.candour.engine.access.AccessDecision;
  * @param together the body on whose behalf the caller decides them, only jointly with its other
  *     members
  * @param declares whether the caller may declare a conflict of interest for others
+ * @param panel present if the caller may request access for a guest of the case's panel
  */
 public record AccessView(
     String reference,
@@ -33,6 +35,7 @@ public record AccessView(
     boolean answers,
     Optional<String> together,
     boolean declares,
+    Optional<Panel> panel,
     String tag) {
   public AccessView {
     agencies = List.copyOf(agencies);
@@ -129,9 +132,25 @@ public record AccessView(
       List<AccessDecision.AccessReason> accessReasons,
       Optional<LocalDate> onRequest) {}
 
-  /** A pending access request. The reason is empty if it has been erased. */
+  /**
+   * The panel that a specialist can join for this case.
+   *
+   * @param candidates the ids of the people for whom access can be requested
+   */
+  public record Panel(String name, Set<String> candidates) {}
+
+  /**
+   * A pending access request. The reason is empty if it has been erased.
+   *
+   * @param forPanel present, and true, if the business unit made it for a guest of the panel
+   */
   public record Waiting(
-      String person, String name, String capacity, Optional<String> reason, EventTime asked) {}
+      String person,
+      String name,
+      String capacity,
+      Optional<String> reason,
+      EventTime asked,
+      Optional<Boolean> forPanel) {}
 
   /**
    * A person who is denied access.

@@ -12,6 +12,16 @@ public sealed interface AccessCommand extends Command {
   /** Returns the person whose access is affected. */
   PersonId person();
 
+  /**
+   * Requests access for a specialist, who is a guest of the case's panel while it lasts.
+   *
+   * @param advocate whether they are the family's advocate, for whom the request is refused
+   */
+  @Stored("RequestPanelAccess")
+  @CommandLabel("Request access to a case for a specialist")
+  record RequestPanelAccess(PersonId person, String reason, boolean advocate)
+      implements AccessCommand {}
+
   @Stored("GiveAccess")
   @CommandLabel("Grant access to a case")
   record GrantAccess(PersonId person, LocalDate until) implements AccessCommand {}

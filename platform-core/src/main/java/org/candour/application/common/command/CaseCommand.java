@@ -14,4 +14,5 @@ public sealed interface CaseCommand extends Command
         ProposalCommand,
         ReviewCommand,
         ScrutinyCommand,
+        TargetCommand,
         ErasureCommand.Erase {}

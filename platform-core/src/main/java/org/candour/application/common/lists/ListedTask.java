@@ -249,7 +249,10 @@ public record ListedTask(
 
   /** Returns the id of the rule that sets its date; empty if none does. */
   public String rule() {
-    return task.flatMap(owed -> owed.timing().due()).map(Task.Due::rule).orElse("");
+    return task.flatMap(owed -> owed.timing().due())
+        .filter(due -> !due.isSetByUnit())
+        .map(Task.Due::rule)
+        .orElse("");
   }
 
   public Optional<Task.Need> need() {

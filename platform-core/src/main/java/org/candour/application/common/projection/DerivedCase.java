@@ -24,6 +24,11 @@ public record DerivedCase(CaseFile caseFile, Assessment assessment, List<Task> t
     return new DerivedCase(caseFile, assessment.withReference(reference), tasks);
   }
 
+  /** Returns the tasks that decide who is emailed, which no target of the business unit changes. */
+  public List<Task> tasksWithoutTargets() {
+    return new CaseTasks(caseFile, assessment).withoutTargets(tasks);
+  }
+
   /** Derives the rows of the reviews and tasks. */
   public CaseProgress progress() {
     return new ProgressProjector(caseFile, assessment).project(tasks);

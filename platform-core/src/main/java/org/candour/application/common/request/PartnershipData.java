@@ -50,6 +50,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingReader;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.FormerNames;
 import org.candour.engine.people.PeopleFile;
@@ -413,7 +414,12 @@ public final class PartnershipData {
                 .review(item.review())
                 .map(
                     review ->
-                        new ReviewRoles(file.caseFile(), review).invitedTo(item.step(), starts))
+                        Stream.concat(
+                                new ReviewRoles(file.caseFile(), review)
+                                    .invitedTo(item.step(), starts).stream(),
+                                new ReviewPanels(file.caseFile(), review)
+                                    .guestsOf(item.sitting().body(), starts).stream())
+                            .toList())
                 .orElse(List.of()));
   }
 

@@ -19,6 +19,7 @@ import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.RecordedVotes;
@@ -77,8 +78,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
     List<Passage> passages = new ArrayList<>();
     if (minuted.decided().isEmpty()) {
       List<Row> rows =
-          new ArrayList<>(
-              List.of(Row.named(minuted.step(), new Passage.Words("No decision was recorded."))));
+          new ArrayList<>(List.of(Row.named(minuted.step(), new Passage.Words(withoutDecision()))));
       inquorate.ifPresent(rows::add);
       passages.add(new Passage.Labelled(rows));
     }
@@ -90,6 +90,17 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
         ItemPassages.actions(
             "Actions added to " + minuted.view().reference() + " on the day", minuted.actions()));
     return passages;
+  }
+
+  private String withoutDecision() {
+    return minuted
+            .view()
+            .assessment()
+            .stepDefinition(minuted.item().review(), minuted.item().step())
+            .filter(Step::isRepeatableMeeting)
+            .isPresent()
+        ? "For discussion. No decision was required."
+        : "No decision was recorded.";
   }
 
   private List<Passage> passages(KnownEntry known) {

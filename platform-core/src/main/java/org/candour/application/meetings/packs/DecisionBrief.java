@@ -24,7 +24,9 @@ record DecisionBrief(CaseView view, List<Step> decisions) {
   Optional<Passage> panel() {
     List<Row> rows = new ArrayList<>();
     for (Step step : decisions) {
-
+      if (step instanceof Step.Obligation) {
+        continue;
+      }
       rows.add(
           Row.named(
               step.name(),

@@ -157,9 +157,9 @@ record PackMeeting(
         key,
         line.number(),
         name + ": " + step,
-        "For decision",
+        line.label().isForDecision() ? "For decision" : "For discussion",
         inSentence,
-        step + " for " + inSentence);
+        line.label().isForDecision() ? step + " for " + inSentence : "");
   }
 
   private static Item ofBusiness(AgendaLine.OfBusiness line, BusinessView business) {

@@ -45,21 +45,23 @@ public record AssignmentNotifier(
    *
    * @param entries the entries just appended
    * @param known the case before those entries, if already derived
-   * @param tasks its tasks after them
+   * @param derived the case after them
    */
-  public void enqueue(List<JournalEntry> entries, Optional<DerivedCase> known, List<Task> tasks) {
+  public void enqueue(
+      List<JournalEntry> entries, Optional<DerivedCase> known, DerivedCase derived) {
     boolean noRecipients =
         mailEnqueuer().reachablePeople().isEmpty() && context.data().directory().all().isEmpty();
     if (noRecipients || entries.isEmpty()) {
       return;
     }
+    List<Task> tasks = derived.tasksWithoutTargets();
     List<JournalEntry> earlier = all.subList(0, all.size() - entries.size());
     Optional<DerivedCase> previous = known.or(() -> before(earlier));
     Set<Assignment> before =
         previous.stream()
             .flatMap(
                 then ->
-                    then.tasks().stream()
+                    then.tasksWithoutTargets().stream()
                         .filter(task -> isEmailed(task, context.now()))
                         .flatMap(task -> assignments(task, then.assessment()).stream()))
             .collect(Collectors.toSet());

@@ -65,7 +65,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     Invitees invitees = new Invitees(bodyFile, status.get());
     List<PersonId> expected =
         invitees.people().stream()
-            .filter(person -> !invitees.isFormerReviewer(person, context.now()))
+            .filter(person -> !invitees.isFormerGuest(person, context.now()))
             .toList();
     Map<PersonId, InvitationRevision> latest = latest(messages(body, meeting));
     int changes = changes(meeting, journal.entries());

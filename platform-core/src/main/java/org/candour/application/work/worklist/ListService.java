@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.candour.application.cases.files.AttachmentSearch;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
@@ -71,6 +72,25 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
           request.listings().refreshExpired();
           return list.apply(request);
         });
+  }
+
+  /**
+   * Returns the tasks that {@link #work(TenantUser, boolean, int)} leaves out. Its list of
+   * everyone's work has only deadlines, so a task with the business unit's target is among them.
+   */
+  public List<ListedTask> tasksWithoutDeadline(TenantUser user, boolean mineOnly) {
+    return queries
+        .read(
+            user,
+            request -> {
+              TaskQuery tasks = TaskQuery.checked(request);
+              return Stream.concat(
+                      mineOnly ? Stream.<ListedTask>empty() : tasks.targeted().stream(),
+                      tasks.undated(mineOnly, MAX_UNDATED).rows().stream())
+                  .limit(MAX_UNDATED)
+                  .toList();
+            })
+        .orElse(List.of());
   }
 
   /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */

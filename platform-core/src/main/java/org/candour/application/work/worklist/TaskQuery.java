@@ -202,7 +202,7 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
     }
     TaskRowMapper mapper = mapper();
     Stream<Pending> datedApart =
-        datedApart()
+        Stream.concat(datedApart(), withUnitTargets())
             .filter(item -> maySee(item.task()))
             .map(item -> Pending.of(mapper.of(item, isOwn(item.task()))));
     AssignedActionQuery actions = new AssignedActionQuery(request, scope);
@@ -279,6 +279,13 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
   public Page<ListedTask> undated(boolean own, int maximum) {
     return page(
         repository().undated(request.partnership(), scope, own, request.now(), maximum), maximum);
+  }
+
+  /**
+   * Returns the tasks whose only date is the business unit's target, as far as the caller may see.
+   */
+  List<ListedTask> targeted() {
+    return rows(withUnitTargets().filter(item -> maySee(item.task())).toList());
   }
 
   private Page<ListedTask> mostNeeded(int maximum) {
@@ -414,6 +421,14 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
             .stream()
         : items(DATED_APART.toArray(Task.Kind[]::new)).stream()
             .filter(item -> item.task().dueBefore().isPresent());
+  }
+
+  /** The business unit's target is no step's deadline either, and follows the same rule. */
+  private Stream<OpenTaskItem> withUnitTargets() {
+    return repository()
+        .withUnitTargets(request.partnership(), scope, request.now(), MAX_OF_KIND)
+        .stream()
+        .filter(item -> scope.everyCase() || isOwn(item.task()));
   }
 
   private List<ListedTask> worded(List<Pending> rows, AssignedActionQuery actions) {

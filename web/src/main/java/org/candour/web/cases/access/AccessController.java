@@ -35,7 +35,7 @@ import org.candour.web.common.form.FormPage;
 @Path("p/{partnership}/cases/{reference}/access")
 public class AccessController extends AbstractTaskController {
   private static final String FORMS =
-      "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
+      "{what: specialist|give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
   private static final String DECISIONS = "protections/{what: keep|lift|allow}";
 
   @Inject AccessService accessService;
@@ -118,7 +118,7 @@ public class AccessController extends AbstractTaskController {
     return flow.submit(
         form.formData(),
         options -> accessService.execute(caller.user(), reference, command, options),
-        result -> redirect(caller, result, jointly ? FlashMessage.AGREED : FlashMessage.ACCESS));
+        result -> redirect(caller, result, jointly ? FlashMessage.AGREED : form.confirmation()));
   }
 
   /** A user who has just lost their own access goes to the list of cases. */

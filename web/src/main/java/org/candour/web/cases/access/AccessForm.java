@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -27,8 +28,19 @@ record AccessForm(String action, FormData formData) {
 
   private static final String NO_LONGER = "no-longer";
 
+  /**
+   * The action that requests access for a guest of the panel, and the control that selects them.
+   */
+  private static final String SPECIALIST = "specialist";
+
+  private static final Control<String> NEED =
+      Control.narrative("need", "The reason").required("Enter why the panel needs them");
+  private static final Control<String> ADVOCATE =
+      Control.choice(
+          "advocate", List.of("yes", "no"), "Select whether they are the family’s advocate");
+
   private Optional<PersonId> person() {
-    return formData.person("person");
+    return formData.person(action.equals(SPECIALIST) ? SPECIALIST : "person");
   }
 
   private Control<LocalDate> lastDay() {
@@ -39,6 +51,9 @@ record AccessForm(String action, FormData formData) {
 
   /** Returns the id of the control that selects a person. Each agency has its own. */
   private String personControl() {
+    if (action.equals(SPECIALIST)) {
+      return SPECIALIST;
+    }
     return isAgencyAction() ? action + "-" + formData.text("agency") : "person";
   }
 
@@ -46,6 +61,7 @@ record AccessForm(String action, FormData formData) {
     return flow.controls(REASON)
         .check(data -> checkPerson())
         .controls(lastDay())
+        .controls(action.equals(SPECIALIST) ? List.of(ADVOCATE, NEED) : List.of())
         .eachRefusal(reason -> FieldError.of(reason, controlFor(reason)));
   }
 
@@ -58,6 +74,9 @@ record AccessForm(String action, FormData formData) {
   private String controlFor(Reason reason) {
     if (action.equals("give") && reason.field().equals(Optional.of("until"))) {
       return lastDay().name();
+    }
+    if (action.equals(SPECIALIST)) {
+      return reason.field().filter(ADVOCATE.name()::equals).orElse(SPECIALIST);
     }
     return action.startsWith("conflict") || isAgencyAction() ? personControl() : "";
   }
@@ -76,6 +95,9 @@ record AccessForm(String action, FormData formData) {
     PersonId person = person().orElseThrow();
     String reason = REASON.find(formData).orElse("");
     return switch (action) {
+      case SPECIALIST ->
+          new AccessCommand.RequestPanelAccess(
+              person, NEED.get(formData), ADVOCATE.get(formData).equals("yes"));
       case "give" -> new AccessCommand.GrantAccess(person, lastDay().get(formData));
       case "refuse" -> new AccessCommand.RefuseAccess(person, reason);
       case "end" -> new AccessCommand.RevokeAccess(person, reason);
@@ -85,6 +107,10 @@ record AccessForm(String action, FormData formData) {
       case "conflict" -> new AccessCommand.DeclareConflict(person, reason);
       default -> new AccessCommand.EndConflict(person, reason);
     };
+  }
+
+  FlashMessage confirmation() {
+    return action.equals(SPECIALIST) ? FlashMessage.PANEL_ACCESS_REQUESTED : FlashMessage.ACCESS;
   }
 
   /** Builds the command of one member of a body that answers requests jointly. */

@@ -15,6 +15,7 @@ import org.candour.web.common.ContactCard;
  * @param excluded the people who are denied access, unless the protections show them
  * @param people the other people known to the partnership, for whom a conflict of interest can be
  *     declared
+ * @param panels the panel that the user can add a specialist to, if there is one
  * @param decidingBody the body whose members decide requests jointly; empty if there is none
  * @param contact whom to ask for a colleague's account; empty for the business unit
  */
@@ -28,11 +29,15 @@ public record AccessPage(
     List<AccessView.Waiting> requests,
     List<AccessView.Excluded> excluded,
     List<Option> people,
+    List<Panel> panels,
     boolean canDecide,
     String decidingBody,
     boolean canDeclareConflicts,
     boolean canManage,
     List<ContactCard> contact) {
+
+  /** A panel, and the people who can join it for this case. */
+  public record Panel(String name, List<Option> candidates) {}
 
   static AccessPage of(
       AccessView view,
@@ -56,6 +61,15 @@ public record AccessPage(
                         .noneMatch(shown -> shown.showsConflictOf(excluded.person())))
             .toList(),
         peopleWithoutConflict(view),
+        view.panel().stream()
+            .map(
+                panel ->
+                    new Panel(
+                        panel.name(),
+                        peopleWithoutConflict(view).stream()
+                            .filter(person -> panel.candidates().contains(person.id()))
+                            .toList()))
+            .toList(),
         view.answers(),
         view.together().orElse(""),
         view.declares(),

@@ -24,6 +24,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ManageCasePage;
+import org.candour.web.cases.TargetsForm;
 import org.candour.web.cases.TaskLinks;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
@@ -125,7 +126,10 @@ public class CaseController extends AbstractPageController {
   @GET
   @Path("steps")
   public Response steps() {
-    return showSubpage("steps", "tasks and dates", v -> new CasePageFactory(v).steps());
+    CaseView view = openCase();
+    return view.toDeclare().isEmpty()
+        ? TargetsForm.of(view).flow().show()
+        : CaseHeader.redirectToDeclarations(view);
   }
 
   /** Shows the known facts of the case. */

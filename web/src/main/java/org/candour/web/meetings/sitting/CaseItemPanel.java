@@ -24,6 +24,8 @@ import org.candour.web.meetings.packs.PackPage;
  * @param withheld whether the user may not yet know if it has been decided
  * @param outcome empty while the item is open
  * @param caveats the reasons why the outcome cannot be treated as final
+ * @param forDecision whether the meeting has an outcome to choose
+ * @param addActionUrl where an action that it agrees is added; empty if the user cannot add one
  * @param deferUrl where it is put on another meeting's agenda
  * @param challenges the scrutineer's challenges in the review, with their answers
  * @param canManage whether the user may record interests in it and invite guests to it
@@ -36,6 +38,8 @@ public record CaseItemPanel(
     boolean withheld,
     String outcome,
     List<String> caveats,
+    boolean forDecision,
+    String addActionUrl,
     String deferUrl,
     ChallengeList challenges,
     boolean canManage,
@@ -63,6 +67,10 @@ public record CaseItemPanel(
         isWithheld(item),
         outcome(view, item),
         view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()),
+        label.isForDecision(),
+        label.opens() && caller.canManageCases() && !view.status().cancelled()
+            ? caseUrl + "/actions/add"
+            : "",
         CaseHeader.stepsUrl(caseUrl, item.review()) + Urls.of(item.step(), "plan-meeting"),
         ChallengeList.of(label.challenges(), caller, label.reference(), view.names())
             .where(challenge -> challenge.concerns(item.review())),

@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.common.command.AccessCommand;
@@ -48,6 +49,11 @@ class AccessPagesTest {
           true);
 
   private static AccessView view(boolean answers, boolean declares) {
+    return view(answers, declares, Optional.empty());
+  }
+
+  private static AccessView view(
+      boolean answers, boolean declares, Optional<AccessView.Panel> panel) {
     AtInstant when = new AtInstant(CasePageFixture.NOW);
     return new AccessView(
         "T-1",
@@ -60,12 +66,15 @@ class AccessPagesTest {
                 "Manager",
                 List.of(new AccessDecision.AccessReason("Manager", true, Optional.empty())),
                 Optional.empty())),
-        List.of(new AccessView.Waiting("p-2", "Bob", "Officer", Optional.of("<b>why</b>"), when)),
+        List.of(
+            new AccessView.Waiting(
+                "p-2", "Bob", "Officer", Optional.of("<b>why</b>"), when, Optional.empty())),
         List.of(new AccessView.Excluded("p-3", "Cy", when, Optional.of("Carried over."))),
         Map.of("p-1", "Ann", "p-2", "Bob", "p-3", "Cy"),
         answers,
         Optional.empty(),
         declares,
+        panel,
         "tag");
   }
 
@@ -117,6 +126,29 @@ class AccessPagesTest {
     assertThat(submitted("conflict", formData()))
         .containsOnlyOnce("govuk-error-message")
         .contains("id=\"person-error\"");
+  }
+
+  @Test
+  void offer_to_request_access_for_a_specialist_only_in_a_case_with_a_panel() {
+    AccessView view =
+        view(true, true, Optional.of(new AccessView.Panel("Review panel", Set.of("p-2"))));
+    FormData data = formData("specialist", "p-2", "advocate", "yes", "need", "Her own words.");
+    AccessForm form = new AccessForm("specialist", data);
+
+    assertThat(render(view(true, true))).doesNotContain("/access/specialist");
+    assertThat(render(view))
+        .contains("not a member of the Review panel", "whole case, including any hidden addresses");
+    assertThat(form.command())
+        .isEqualTo(
+            new AccessCommand.RequestPanelAccess(new PersonId("p-2"), "Her own words.", true));
+    assertThat(
+            TestPageRenderer.refused(
+                form.addChecks(flow(view)), data, Reason.input("advocate", "Only a guest.")))
+        .contains("href=\"#advocate\">Only a guest.", "Her own words.");
+    assertThat(
+            TestPageRenderer.submitted(
+                new AccessForm("specialist", formData()).addChecks(flow(view)), formData()))
+        .contains("href=\"#specialist\">Choose a person", "href=\"#advocate\"", "href=\"#need\"");
   }
 
   @Test
@@ -182,6 +214,7 @@ class AccessPagesTest {
                 false,
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 "tag"));
     assertTrue(html.contains("<strong>Bob</strong>, contact"), html);
     assertTrue(html.contains("name=\"person\" value=\"p-4\""), html);

@@ -93,6 +93,7 @@ class ProtectionsSectionTest {
             true,
             Optional.empty(),
             true,
+            Optional.empty(),
             "tag");
     ProtectionsSection section =
         ProtectionsSection.of(new ProtectionsView("T-1", List.of(rows)), UNIT, sent, notes);

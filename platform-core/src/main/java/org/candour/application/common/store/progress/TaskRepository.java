@@ -115,6 +115,10 @@ public interface TaskRepository {
       Instant now,
       int maximum);
 
+  /** Returns everyone's current tasks that the business unit has given a target, soonest first. */
+  List<OpenTaskItem> withUnitTargets(
+      PartnershipId partnership, AccessScope scope, Instant now, int maximum);
+
   /**
    * Returns the current tasks of every owner but these, and the replies that outside bodies owe:
    * the soonest first, then the undated.
