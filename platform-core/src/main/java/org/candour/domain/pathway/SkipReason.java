@@ -43,9 +43,9 @@ public record SkipReason(Step step) {
     return keyOf(step.id());
   }
 
-  /** Names the work. The task of a return is addressed to an agency, and none was asked. */
+  /** Names the work. For returns that is the request, because no agency was asked. */
   public String work() {
-    return step.owner() instanceof Owner.ByAgency ? step.name() : step.taskName();
+    return step.owner() instanceof Owner.ByAgency ? "Request agency returns" : step.taskName();
   }
 
   public Field field() {

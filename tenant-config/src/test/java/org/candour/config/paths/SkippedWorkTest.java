@@ -121,7 +121,7 @@ class SkippedWorkTest {
         .containsExactly("returns: Not done", "visit: Not needed", "write: Not done");
     assertThat(departures())
         .containsExactly(
-            "Decided with work not done | Agency returns; Write up the visit | 10 March 2026");
+            "Decided with work not done | Request agency returns; Write up the visit | 10 March 2026");
     assertThat(driver.step("write").waitsFor().get(0).message()).contains("was not done before");
   }
 

@@ -33,6 +33,7 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.cases.FlowErrors;
+import org.candour.web.cases.steps.SkippedWorkFixture;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
@@ -55,6 +56,16 @@ class CorrectionFormTest {
 
   private static List<FieldError> errors(CorrectionForm form) {
     return FlowErrors.of(form.flow(), form.formData());
+  }
+
+  @Test
+  void offers_the_reason_that_a_decision_did_not_give_for_skipped_work() {
+    CaseView view =
+        SkippedWorkFixture.undecided().with(SkippedWorkFixture.decision("none", Map.of())).view();
+    JournalEntry decision = view.history().get(view.history().size() - 1);
+
+    assertThat(render(form(view, decision).orElseThrow()))
+        .contains("value=\"why-not-needed-visit\"", "Why was “Visit the school” not needed?");
   }
 
   @ParameterizedTest

@@ -11,7 +11,6 @@ import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
@@ -30,38 +29,9 @@ import org.junit.jupiter.api.Test;
 class OptionalDecisionQuestionsTest {
   private static final String WHY = "why-not-needed-summaries-requested";
   private static final Value KNOWN = new Value.Text("Another area <b>asked</b> them.");
-  private static final Framework BY_ONE_PERSON =
-      CasePageFixture.policy(
-          """
-          partnership: northshire
-          name: Northshire
-          version: 1
-          in force from: 2026-01-01
-          changes: First version.
-          documents: { Handbook: Northshire Handbook }
-          calendar: { bank holidays: england-and-wales, day of receipt: day 0 }
-          tags: { business-unit: the business unit }
-          agencies: { council: { name: Council } }
-          posts: { manager: { name: Manager, agency: council, is: business-unit } }
-          rules: [{ rule: NS-01, says: The handbook applies., cites: Handbook, level: remind }]
-          reviews:
-            review:
-              name: Review
-              concept: rapid review
-              rule: NS-01
-              referral: { rule: NS-01 }
-              stages: [Gathering, Decision]
-              steps:
-                returns: { duty: Agency returns, who: each involved agency, stage: Gathering, rule: NS-01, needed until: decide }
-                visit: { duty: Visit the school, who: manager, stage: Gathering, rule: NS-01, needed until: decide }
-                decide: { decision: What next, who: manager, stage: Decision, options: { none: No review, defer: { name: Defer, reopens: returns } }, if they disagree: not set, rule: NS-01 }
-                file: { duty: File, who: manager, stage: Decision, after: [decide], rule: NS-01 }
-          """);
 
   private final CasePageFixture kent = CasePageFixture.rapidReview();
-  private final CasePageFixture simple =
-      CasePageFixture.of(BY_ONE_PERSON, BY_ONE_PERSON.pathway("review").orElseThrow())
-          .orElseThrow();
+  private final CasePageFixture simple = SkippedWorkFixture.undecided();
 
   private static MeetingView meeting(CasePageFixture scenes, String decision) {
     return scenes.meeting((Step.Decision) scenes.type.step(decision).orElseThrow());
@@ -154,7 +124,7 @@ class OptionalDecisionQuestionsTest {
 
   @Test
   void a_decision_that_was_deferred_starts_with_the_reason_given_then() {
-    decide("defer", Map.of("why-not-needed-visit", KNOWN));
+    simple.with(SkippedWorkFixture.decision("defer", Map.of("why-not-needed-visit", KNOWN)));
 
     FormData start = stepForm(simple, "decide", "decide", FormData.empty()).initialData();
 
@@ -169,14 +139,17 @@ class OptionalDecisionQuestionsTest {
             "option", "none", "answer-why-not-needed-visit", KNOWN.displayText());
     StepForm form = stepForm(simple, "decide", "decide", data);
     assertThat(html(form))
-        .contains("Why was “Agency returns” not needed?", "Why was “Visit the school” not needed?")
+        .contains(
+            "Why was “Request agency returns” not needed?",
+            "Why was “Visit the school” not needed?")
         .doesNotContain("report’s questions");
 
-    decide("none", ((DecisionCommand.Decide) form.command()).answers());
+    simple.with(
+        SkippedWorkFixture.decision("none", ((DecisionCommand.Decide) form.command()).answers()));
 
     assertThat(tasksPage())
         .containsPattern(inOrder("Gathering", "Not done", "Closed by a decision"))
-        .containsPattern(inOrder("<li>Agency returns", "Not done", "No reason was given."))
+        .containsPattern(inOrder("<li>Request agency returns", "Not done", "No reason was given."))
         .containsPattern(inOrder("<li>Visit the school", "Not needed", "area &lt;b&gt;asked"))
         .doesNotContain("No longer needed");
     assertThat(simple.view().formatter().of(simple.view().history().get(3)).toString())
@@ -187,12 +160,6 @@ class OptionalDecisionQuestionsTest {
         new CorrectionEvent.Corrected(
             4, "why-not-needed-returns", Map.of("why-not-needed-returns", KNOWN)));
     assertThat(tasksPage()).doesNotContain("Not done");
-  }
-
-  private void decide(String option, Map<String, Value> answers) {
-    simple.with(
-        new DecisionEvent.DecisionMade(
-            "review-1", "decide", option, answers, Optional.empty(), Optional.empty()));
   }
 
   private String tasksPage() {
