@@ -539,6 +539,58 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Learning" }
         "400": { $ref: "#/components/responses/BadInput" }
+  /partnerships/{partnership}/learning/evidence:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: checkEvidence
+      tags: [learning]
+      summary: Check the evidence for an inspector
+      description: >
+        What a download would hold, and what the name check would leave out. It covers the reviews that the caller can open
+        and that were open on any day of the period. Business unit and scrutineer only. Recorded in each case's access log.
+      parameters:
+        - { name: from, in: query, description: "The period's first day. By default, the period lasts twelve months.", schema: { type: string, format: date } }
+        - { name: to, in: query, description: "The period's last day. By default, today.", schema: { type: string, format: date } }
+        - { name: about, in: query, description: Omit for both., schema: { type: string, enum: [children, adults] } }
+        - { name: theme, in: query, description: The id of a theme. Omit for all., schema: { type: string } }
+      responses:
+        "200":
+          description: What the download would hold.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Evidence" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+  /partnerships/{partnership}/learning/evidence/download:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: downloadEvidence
+      tags: [learning]
+      summary: Download the evidence for an inspector
+      description: >
+        A Word document that follows each review to its findings, actions and impact, and a folder of the actions' files. It is
+        streamed, and the service keeps no copy. Business unit and scrutineer only. Recorded in each case's access log, with
+        each file and any reason for including it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/EvidenceSelection" }
+            example: { from: "2026-04-01", to: "2027-03-31", about: children }
+      responses:
+        "200":
+          description: A zip file.
+          content:
+            application/zip:
+              schema: { type: string, format: binary }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
   /partnerships/{partnership}/learning/shared:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -710,6 +762,51 @@ paths:
 
 components:
   schemas:
+    EvidenceSelection:
+      type: object
+      additionalProperties: false
+      properties:
+        from: { type: string, format: date, description: "The period's first day. By default, the period lasts twelve months." }
+        to: { type: string, format: date, description: "The period's last day. By default, today." }
+        about: { type: string, enum: [children, adults], description: Omit for both. }
+        theme: { type: string, description: The id of a theme. Omit for all. }
+        include:
+          type: array
+          description: Files to include although their check is `matched`, `unreadable` or `not-read-yet`.
+          items:
+            type: object
+            required: [file, reason]
+            additionalProperties: false
+            properties:
+              file: { type: string, description: The file's id. }
+              reason: { type: string, enum: [identifies-no-one, required-by-inspector] }
+    Evidence:
+      x-record: org.candour.api.assurance.evidence.EvidenceResponse
+      properties:
+        withoutFindings: { description: "The period's reviews that have no findings, whatever the theme." }
+        abandonedActions: { description: How many actions were closed without being completed. }
+        uncheckedActions: { description: How many completed actions have not been checked for impact. }
+        textsLeftOut: { description: The texts that the document leaves out because they match the name check. }
+        someReviewsClosed: { description: "Whether the partnership has a review, of any date, that the caller cannot open." }
+        awaitingDeclarations: { description: The references of cases that are left out until the caller makes their declarations. }
+    EvidenceReview:
+      x-record: org.candour.api.assurance.evidence.EvidenceResponse$Review
+      properties:
+        published: { description: Absent unless its report is public today. }
+    EvidenceText:
+      x-record: org.candour.api.assurance.evidence.EvidenceResponse$Text
+      properties:
+        matches: { description: "The first words that matched, as far as the caller may be told them." }
+    EvidenceFile:
+      x-record: org.candour.api.assurance.evidence.EvidenceResponse$File
+      properties:
+        check:
+          type: string
+          enum: [passed, matched, unreadable, not-read-yet, restricted, unavailable]
+          description: A file that has passed is included. One that is restricted or unavailable never is. The rest need a reason.
+        matches: { description: "The first words that matched, as far as the caller may be told them." }
+        hiddenContent: { description: The kinds of content that it holds and does not show. }
+        copy: { description: Whether the download has a PDF without that content in place of the file. }
     SampleToDraw:
       type: object
       required: [from, to, size, seed]

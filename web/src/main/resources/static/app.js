@@ -29,19 +29,25 @@ for (const field of document.querySelectorAll('input[type=file][data-largest]'))
 }
 
 // what goes on behind the page is looked at again until it has ended
-const looking = document.querySelector('[data-look-again]')
-if (looking) {
+const follow = (url, shown, ended) => {
   const again = async () => {
-    const answer = await fetch(location.href, { credentials: 'same-origin', cache: 'no-store' })
+    const answer = await fetch(url, { credentials: 'same-origin', cache: 'no-store' })
     if (answer.status === 503) return setTimeout(again, 5000)
     const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
     const now = page.querySelector('[data-look-again]')
     if (answer.ok && now) {
-      looking.replaceChildren(...now.childNodes)
+      shown.replaceChildren(...now.childNodes)
       setTimeout(again, 2000)
     } else {
-      location.reload()
+      ended()
     }
   }
   setTimeout(again, 2000)
+}
+const looking = document.querySelector('[data-look-again]')
+if (looking) follow(location.href, looking, () => location.reload())
+
+// a form whose answer is slow shows the progress that another page gives
+for (const shown of document.querySelectorAll('form [data-progress]')) {
+  shown.closest('form').addEventListener('submit', () => follow(shown.dataset.progress, shown, () => shown.replaceChildren()))
 }

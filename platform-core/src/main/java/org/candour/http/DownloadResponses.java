@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import org.candour.application.assurance.evidence.EvidenceArchive;
 import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.files.OpenedFile;
 import org.candour.application.common.store.publication.ReleaseRow;
@@ -88,6 +89,11 @@ public final class DownloadResponses {
   /** Sends a subject access bundle as a zip file. */
   public static Response bundle(Bundle bundle) {
     return download(bundle.fileName(), Bundle.TYPE, bundle::writeTo).build();
+  }
+
+  /** Sends the evidence for an inspector as a zip file. */
+  public static Response evidence(EvidenceArchive archive) {
+    return download(archive.fileName(), EvidenceArchive.TYPE, archive::writeTo).build();
   }
 
   private static Response.ResponseBuilder download(

@@ -72,6 +72,7 @@ final class TableGrants {
     rights.put("used_logout_token", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("draft", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("draft_revision", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("evidence_progress", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("trial", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("move", APPEND_ONLY);
     rights.put("move_case", NO_DELETE);

@@ -109,6 +109,7 @@ final class CanaryCrawl {
     search(role);
     requestSubjectAccess(role);
     requestBoardPaper(role);
+    requestEvidence(role);
     subject.ids("chronology import").forEach(url -> previewImport(role, url));
   }
 
@@ -334,6 +335,25 @@ final class CanaryCrawl {
         subject
             .user(role)
             .form("/p/" + subject.id("partnership") + "/overview/paper/download", "&format=word"));
+  }
+
+  /** The evidence leaves the partnership, so even those who may have it get no name in it. */
+  private void requestEvidence(Role role) {
+    String page = "/p/" + subject.id("partnership") + "/learning/evidence/download";
+    String period =
+        "&from-day=1&from-month=1&from-year=2020&to-day=1&to-month=1&to-year=2099&about=BOTH";
+    for (CrawlRequest request :
+        List.of(
+            post("downloadEvidence", "/learning/evidence/download", "{}"),
+            subject.user(role).form(page, period))) {
+      CrawlResponse response = send(role, request);
+      if (response.status() >= 500 || (role == Role.UNIT && !response.isSuccessful())) {
+        problems.add("ERROR: " + role + " gets " + response.status() + " from " + request.path());
+      }
+      if (subject.disclosures().canariesIn(response.body()).contains(Canary.SUBJECT_NAME)) {
+        problems.add("LEAK: the subject's name is in " + request.path() + " for " + role);
+      }
+    }
   }
 
   /** Only the business unit gets a bundle, and even that has no drafts or other users' notes. */

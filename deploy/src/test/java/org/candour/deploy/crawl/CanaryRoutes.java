@@ -34,6 +34,7 @@ record CanaryRoutes(CanaryCase subject) {
           "downloadLogFile",
           "GET /p/{partnership}/cases/{reference}/log",
           "listLearning",
+          "checkEvidence",
           "getCaseLearning",
           "getSharedLearning",
           "GET /p/{partnership}/learning/shared/{learningItem}/files/{number}",

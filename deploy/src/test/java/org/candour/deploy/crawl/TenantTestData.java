@@ -451,6 +451,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("from", "2026-01-01");
     all.put("comparePartnerships:to", TestClock.today().toString());
     all.put("listReviews:to", TestClock.today().toString());
+    for (String operation : List.of("checkEvidence", "downloadEvidence")) {
+      all.put(operation + ":to", TestClock.today().toString());
+      all.put(operation + ":about", "children");
+    }
+    all.put("downloadEvidence:reason", "identifies-no-one");
     all.put("drawSample:to", TestClock.today().toString());
     all.put("size", "1");
     all.put("seed", "walked");

@@ -35,6 +35,11 @@ public record ReportCoverage(Map<String, ReviewType> types) {
         unlisted().filter(type -> isCountedIn(section, type)).map(ReviewType::id).toList());
   }
 
+  /** Returns the statutory reviews that a type is, or can lead to. */
+  public Set<StatutoryReview> leadsTo(ReviewType type) {
+    return statutoryReviews(chainFrom(type).values().stream());
+  }
+
   /** Returns the types of review that no annual report counts. */
   public List<ReviewType> leftOut() {
     if (lists().isEmpty() || hasReportOfEveryType()) {
@@ -83,7 +88,7 @@ public record ReportCoverage(Map<String, ReviewType> types) {
   private boolean isAboutSamePeople(ReviewType type, Set<String> list) {
     Set<StatutoryReview> ofList =
         statutoryReviews(types.values().stream().filter(other -> list.contains(other.id())));
-    Set<StatutoryReview> own = statutoryReviews(chainFrom(type).values().stream());
+    Set<StatutoryReview> own = leadsTo(type);
     return own.isEmpty()
         ? !statutoryReviews(types.values().stream())
             .containsAll(Set.of(StatutoryReview.CHILD, StatutoryReview.ADULT))

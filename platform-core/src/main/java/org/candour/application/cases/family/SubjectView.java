@@ -96,11 +96,13 @@ public record SubjectView(FamilyMember member, Facts facts, String name) {
     return subjects.size() + " " + (groups.size() == 1 ? groups.get(0) : "people");
   }
 
+  /** Whether they were a child at the incident or, if its date is not known, on another day. */
+  public Optional<Boolean> wasChild(LocalDate otherwise) {
+    return member.isChildOn(facts.dayOf(Meaning.INCIDENT_DATE).orElse(otherwise));
+  }
+
   private String ageGroup(LocalDate today) {
-    return member
-        .isChildOn(facts.dayOf(Meaning.INCIDENT_DATE).orElse(today))
-        .map(child -> child ? "children" : "adults")
-        .orElse("people");
+    return wasChild(today).map(child -> child ? "children" : "adults").orElse("people");
   }
 
   /** Returns "About A and B." for a step that concerns particular subjects. */

@@ -74,6 +74,11 @@ public enum FileKind {
     return name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
   }
 
+  /** Returns the end of a name, such as ".pdf", if that is the extension of an accepted type. */
+  public static String knownEnding(String name) {
+    return hasKnownExtension(name) ? "." + extension(name) : "";
+  }
+
   /** Returns whether the name has the extension of an accepted type. */
   static boolean hasKnownExtension(String name) {
     return name.contains(".")

@@ -31,6 +31,11 @@ public final class OpenedFile {
     return copy ? CoveredCopy.TYPE : view.file().type();
   }
 
+  /** Whether the reader gets the copy in place of the file. */
+  public boolean isCopy() {
+    return copy;
+  }
+
   /** Returns its length. That of a copy is not known until it is printed. */
   public Optional<Long> length() {
     return copy ? Optional.empty() : Optional.of(view.file().length());

@@ -292,6 +292,22 @@ public final class SharedTexts {
         onAgenda);
   }
 
+  /**
+   * Returns what to search for in text from some cases that goes, under their references, to a
+   * reader outside the partnership.
+   */
+  public static SearchScope scopeOutsidePartnership(RequestContext request, List<CaseRow> cases) {
+    Map<CaseRow, CaseIdentifiers> own = new HashMap<>();
+    Map<CaseRow, CaseIdentifiers> linked = new HashMap<>();
+    for (CaseRow row : cases) {
+      List<JournalEntry> journal = request.load(row).journal().entries();
+      own.put(row, request.data().cases().identifiersIn(row, journal).ofPeople(row.reference()));
+      linked.putAll(new SharedTexts(request, Optional.of(row), journal).linkedCases());
+    }
+    return new SearchScope(
+        own, linked, CaseIdentifiers.none(), SearchScope.Others.PEOPLE, Set.of());
+  }
+
   private Map<CaseRow, CaseIdentifiers> linkedCases() {
     CaseLoader cases = request.data().cases();
     return CaseLinks.in(journal).keySet().stream()

@@ -19,13 +19,13 @@ import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
 import org.candour.application.reporting.figures.FullReviews;
+import org.candour.application.reporting.summary.ReviewReleases;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -63,26 +63,11 @@ final class CaseQuotations {
    */
   Optional<LocalDate> publishedOn(ReviewSummary row) {
     return Optional.ofNullable(published.get(List.of(row.subject(), row.review())))
-        .filter(day -> isStillPublic(releases(row)));
+        .filter(day -> releases(row).isStillPublic());
   }
 
-  private static boolean isStillPublic(List<ReleaseStatus> releases) {
-    return releases.stream().noneMatch(release -> release.withdrawal().isPresent())
-        && (releases.isEmpty() || publicEdition(releases).isPresent());
-  }
-
-  private static Optional<ReleaseStatus.Edition> publicEdition(List<ReleaseStatus> releases) {
-    return releases.stream()
-        .flatMap(release -> release.live().stream())
-        .filter(ReleaseStatus.Edition::isPublic)
-        .findFirst();
-  }
-
-  private List<ReleaseStatus> releases(ReviewSummary row) {
-    return ReleaseStatus.all(journal(row)).stream()
-        .filter(
-            release -> release.key().review().equals(row.review()) && release.latest().isPresent())
-        .toList();
+  private ReviewReleases releases(ReviewSummary row) {
+    return ReviewReleases.of(journal(row), row.review());
   }
 
   /** Returns a matter's title or a review's published title, or else its kind. */
@@ -97,7 +82,8 @@ final class CaseQuotations {
   }
 
   private Optional<String> publishedTitle(ReviewSummary row) {
-    return publicEdition(releases(row))
+    return releases(row)
+        .publicEdition()
         .map(edition -> edition.content().title())
         .filter(title -> !title.isBlank())
         .or(() -> past(row).flatMap(review -> checked(row, review.title())));

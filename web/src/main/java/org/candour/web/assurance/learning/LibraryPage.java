@@ -3,6 +3,7 @@ package org.candour.web.assurance.learning;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.assurance.evidence.EvidenceService;
 import org.candour.application.assurance.learning.LearningLibrary;
 import org.candour.application.common.request.Caller;
 import org.candour.document.write.chart.Chart;
@@ -14,10 +15,15 @@ import org.candour.web.common.charts.ChartCard;
 import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Question;
 
-/** View model of the partnership's findings and recommendations. */
+/**
+ * View model of the partnership's findings and recommendations.
+ *
+ * @param evidence the URL of the download for an inspector; empty if the reader may not have it
+ */
 public record LibraryPage(
     List<Link> sections,
     String action,
+    String evidence,
     String text,
     List<Question.Pick> themes,
     List<Question.Pick> kinds,
@@ -38,6 +44,9 @@ public record LibraryPage(
     return new LibraryPage(
         LearningUrls.sections(caller, true),
         url,
+        EvidenceService.isAllowed(caller)
+            ? url + "/evidence?theme=" + Urls.encode(filter.theme())
+            : "",
         filter.text(),
         library.themes().all().stream()
             .filter(

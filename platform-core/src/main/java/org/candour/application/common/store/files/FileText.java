@@ -65,6 +65,11 @@ public record FileText(String onPages, String elsewhere) {
         : new FileText(joined.substring(0, end), joined.substring(end + 1));
   }
 
+  /** Whether it fills the index, so that the file may have more. */
+  public boolean isCutOff() {
+    return onPages.length() + elsewhere.length() >= MAX_CHARACTERS;
+  }
+
   /** Returns both parts as one text, with white space between them. */
   public String joined() {
     return onPages + SEPARATOR + elsewhere;
