@@ -25,6 +25,8 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.referral.DuplicateReferral;
 import org.candour.application.cases.referral.ReferralJoinService;
 import org.candour.application.cases.referral.SentReferral;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand;
@@ -37,6 +39,7 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.FurtherReferralEvent;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.cases.CaseLinks;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -260,6 +263,27 @@ class JoinedReferralTest {
         .isTrue();
     assertThat(RetentionStatus.hold(Journal.of(view.history()))).isPresent();
     assertThat(desk.casework.cases().view(desk.user("sam"), kept)).isEmpty();
+  }
+
+  @Test
+  void a_duplicates_pause_and_suspect_must_first_be_recorded_in_the_case_that_is_kept() {
+    String duplicate = deeRefers();
+    LocalDate today = LondonTime.dayOf(desk.view(mo, kept).assessment().about());
+    CaseCommand pause =
+        new ContactCommand.PauseContact("DI Okoro", Optional.empty(), today.plusDays(30));
+    CaseCommand father =
+        new FamilyCommand.AddRelative(
+            Map.of("name", words("Kyle Varga"), "relationship", choice("father")));
+    Map<String, Value> suspected = Map.of("suspected", new Value.YesNo(true));
+    List.of(pause, father, new ContactCommand.ChangeContactDetails("relative-2", suspected))
+        .forEach(command -> desk.onCase(mo, duplicate, command));
+
+    assertRefused(
+        join(mo, duplicate, SAME_CHILD_AND_RELATIVE), "must not be approached", "Kyle Varga");
+
+    List.of(pause, father, new ContactCommand.ChangeContactDetails("relative-1", suspected))
+        .forEach(command -> desk.onCase(mo, kept, command));
+    assertThat(done(join(mo, duplicate, SAME_CHILD_AND_RELATIVE)).contactPause()).isPresent();
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseLinkHandler;
 import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cases.carriers.ConflictCarrier;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.ReferralFileStore;
@@ -23,9 +24,11 @@ import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.cases.CaseLinks;
+import org.candour.engine.contacts.Suspicion;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Journal;
 
 /** Adds a duplicate case's referral to another case, links the two and closes the duplicate. */
 record DuplicateJoin(CommandContext context, ReferralCommand.JoinDuplicate command) {
@@ -71,6 +74,7 @@ record DuplicateJoin(CommandContext context, ReferralCommand.JoinDuplicate comma
             new PublicReferralCommand.AddReferral(reference, target, command.people(), warnings),
             sent.referral().agency());
     requireWarnedPeople(duplicate, target);
+    requireSameLimitsOnContact(duplicate.view(), target);
 
     RequestContext.OpenedCase opened = context.openCase(reference);
     if (!CaseLinks.in(opened.journal().entries()).containsKey(target)) {
@@ -150,5 +154,46 @@ record DuplicateJoin(CommandContext context, ReferralCommand.JoinDuplicate comma
                                 + ", who is not in its referral.")
                         .withRemedy("Add them to the family in case " + target + " first."))
             .toList());
+  }
+
+  /**
+   * Neither a pause nor an allegation is copied, so the case that is kept must have its own first.
+   */
+  private void requireSameLimitsOnContact(CaseView duplicate, String target) {
+    CaseView kept = CaseService.currentView(context.request(), context.openCase(target));
+    List<Reason> reasons = new ArrayList<>();
+    if (duplicate.contactPause().isPresent() && kept.contactPause().isEmpty()) {
+      reasons.add(
+          Reason.integrity(
+                  "duplicate", "The duplicate case says that the family must not be approached.")
+              .withRemedy(
+                  "Pause contact in case "
+                      + target
+                      + " first, or end the pause if it no longer applies."));
+    }
+    for (FamilyMember person : duplicate.family().members()) {
+      if (suspicion(duplicate, person) == Suspicion.YES
+          && kept.family().members().stream()
+              .noneMatch(
+                  member ->
+                      member.identity().isSamePerson(person.identity())
+                          && suspicion(kept, member) != Suspicion.UNANSWERED)) {
+        reasons.add(
+            Reason.integrity(
+                    "duplicate",
+                    "The duplicate case says that "
+                        + duplicate.family().nameWithRelationship(person)
+                        + " is suspected of causing the harm.")
+                .withRemedy(
+                    "List them in case "
+                        + target
+                        + " with the same details, and answer that question there first."));
+      }
+    }
+    RollbackException.refuseIfAny(reasons);
+  }
+
+  private static Suspicion suspicion(CaseView view, FamilyMember member) {
+    return Suspicion.of(Journal.of(view.history()), member.id());
   }
 }

@@ -43,7 +43,7 @@ public record FamilyPage(
   /** Returns the relatives who have a warning. */
   public List<FamilyMemberView> warned() {
     return relatives.stream()
-        .filter(person -> person.doNotContact() || person.safetyWarning())
+        .filter(person -> person.doNotContact() || person.safetyWarning() || person.suspect())
         .toList();
   }
 
