@@ -108,8 +108,13 @@ public final class EvidenceFixture implements AutoCloseable {
 
   public Download download(TenantUser user, String theme, Map<String, FileReason> reasons)
       throws IOException {
+    return download(user, on(theme), reasons);
+  }
+
+  Download download(TenantUser user, EvidenceSelection selection, Map<String, FileReason> reasons)
+      throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    done(service.download(user, on(theme), reasons)).writeTo(out);
+    done(service.download(user, selection, reasons)).writeTo(out);
     Map<String, byte[]> files = unzip(out.toByteArray());
     byte[] word = Objects.requireNonNull(files.remove("Evidence of learning from reviews.docx"));
     return new Download(

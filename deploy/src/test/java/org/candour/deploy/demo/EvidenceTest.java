@@ -157,7 +157,7 @@ class EvidenceTest {
   }
 
   @Test
-  void selects_by_period_and_by_children_or_adults() {
+  void selects_by_period_and_by_children_or_adults() throws IOException {
     LocalDate referred = LocalDate.of(2023, 1, 9);
     demo.installation.saveHistory(
         MANAGER.partnership(),
@@ -183,6 +183,13 @@ class EvidenceTest {
                     referred.minusYears(1), referred.minusDays(1), adults, theme)))
         .isEmpty();
     assertThat(references(fixture.on("self-neglect"))).as("long after it ended").isEmpty();
+    assertThat(
+            fixture
+                .download(
+                    MANAGER, new EvidenceSelection(referred, referred, adults, theme), Map.of())
+                .document())
+        .contains("Hoarding was seen as a choice.", "Imported from earlier records.")
+        .doesNotContain("No recommendation or action is linked");
   }
 
   @Test

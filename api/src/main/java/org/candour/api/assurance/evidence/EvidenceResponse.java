@@ -46,8 +46,8 @@ public record EvidenceResponse(
     return new EvidenceResponse(
         evidence.selection().from(),
         evidence.selection().to(),
-        evidence.reviews().stream().map(EvidenceResponse::review).toList(),
-        evidence.withoutFindings().stream().map(EvidenceResponse::review).toList(),
+        evidence.reviews().stream().map(review -> review(evidence, review)).toList(),
+        evidence.withoutFindings().stream().map(review -> review(evidence, review)).toList(),
         evidence.findings(),
         evidence.actions().size(),
         evidence.count(ReviewEvidence.Stage.OVERDUE),
@@ -61,10 +61,10 @@ public record EvidenceResponse(
         evidence.toDeclare());
   }
 
-  private static Review review(ReviewEvidence review) {
+  private static Review review(Evidence evidence, ReviewEvidence review) {
     return new Review(
         review.reference(),
-        review.summary().name(),
+        evidence.nameOf(review),
         review.summary().imported(),
         review.published());
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
@@ -46,6 +47,13 @@ public record Evidence(
         + " to "
         + LondonTime.format(selection.to())
         + theme().map(name -> ". Theme: " + name).orElse("");
+  }
+
+  /** Returns what a review is called. An imported one takes the name that its outcome gives. */
+  public String nameOf(ReviewEvidence review) {
+    return review.summary().imported()
+        ? new FullReviews(caller.framework()).name(review.summary())
+        : review.summary().name();
   }
 
   public int findings() {

@@ -47,7 +47,7 @@ record EvidencePaper(Evidence evidence, Map<String, EvidenceArchive.Entry> files
     }
     for (ReviewEvidence review : evidence.reviews()) {
       if (!review.isEmpty()) {
-        passages.addAll(new ReviewChapter(review, evidence.themes(), files).passages());
+        passages.addAll(new ReviewChapter(review, evidence, files).passages());
       }
     }
     passages.add(new Passage.Chapter("About this document", false));
@@ -168,7 +168,7 @@ record EvidencePaper(Evidence evidence, Map<String, EvidenceArchive.Entry> files
     if (review.about().isEmpty() && evidence.selection().about().isPresent()) {
       notes.add("Not known whether it is about a child or an adult.");
     }
-    return TableLayout.Cell.of(ReviewChapter.name(review)).withNote(String.join(" ", notes));
+    return TableLayout.Cell.of(evidence.nameOf(review)).withNote(String.join(" ", notes));
   }
 
   private List<String> notes() {

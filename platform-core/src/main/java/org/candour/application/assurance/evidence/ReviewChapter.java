@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
-import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -14,11 +13,7 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** The part of the evidence that follows one review from its findings to their impact. */
 record ReviewChapter(
-    ReviewEvidence review, Themes themes, Map<String, EvidenceArchive.Entry> files) {
-  static String name(ReviewEvidence review) {
-    return review.summary().name() + (review.summary().imported() ? " (imported)" : "");
-  }
-
+    ReviewEvidence review, Evidence evidence, Map<String, EvidenceArchive.Entry> files) {
   static String publication(ReviewEvidence review) {
     return review
         .published()
@@ -42,12 +37,15 @@ record ReviewChapter(
             .ended()
             .map(day -> "Ended " + LondonTime.formatShort(day) + ".")
             .orElse("Still open."));
+    if (summary.imported()) {
+      sentences.add("Imported from earlier records.");
+    }
     return sentences;
   }
 
   List<Passage> passages() {
     List<Passage> passages = new ArrayList<>();
-    passages.add(new Passage.Chapter(review.reference() + ": " + name(review), false));
+    passages.add(new Passage.Chapter(review.reference() + ": " + evidence.nameOf(review), false));
     passages.add(
         new Passage.RunIn(publication(review) + ".", " " + String.join(" ", history(review))));
     passages.add(new Passage.Heading("Findings"));
@@ -89,7 +87,7 @@ record ReviewChapter(
 
   private Passage.Labelled.Row finding(ReviewEvidence.Finding finding) {
     List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(finding.text())));
-    addLine(passages, "Themes", String.join("; ", themes.names(finding.themes())));
+    addLine(passages, "Themes", String.join("; ", evidence.themes().names(finding.themes())));
     List<String> responses =
         Stream.concat(
                 review.recommendations().stream()
@@ -101,7 +99,8 @@ record ReviewChapter(
             .toList();
     if (!responses.isEmpty()) {
       addLine(passages, "Led to", Sentence.capitalise(Sentence.and(responses)));
-    } else if (!finding.goodPractice()) {
+    } else if (!finding.goodPractice() && !review.summary().imported()) {
+      // An imported finding cannot have links, so their absence says nothing.
       addLine(passages, "Led to", "No recommendation or action is linked to this finding");
     }
     List<String> marks = new ArrayList<>();
@@ -123,7 +122,12 @@ record ReviewChapter(
     List<Passage> passages = new ArrayList<>(List.of(new Passage.Words(action.text())));
     addLine(passages, "Owner", action.owner());
     addLine(passages, "Dates", dates(action.standing()));
-    addLine(passages, "Latest report", action.progress());
+    addLine(
+        passages,
+        action.subject().equals(review.summary().subject()) && review.summary().imported()
+            ? "Notes"
+            : "Latest report",
+        action.progress());
     addLine(passages, "Measure of success", action.impact().measure());
     addLine(passages, "Impact", impact(action));
     action
