@@ -2345,7 +2345,7 @@ reviews:
         after: [scrutineer]
         rule: NA-D-13
         says: The Home Office is notified of the decision on whether to hold a review.
-        cites: "Domestic abuse guidance, Deciding whether to hold a review"
+        cites: "Domestic abuse guidance, section to be confirmed"
         level: warn
         assumed: We could not find a source that confirms this.
         tells: home-office

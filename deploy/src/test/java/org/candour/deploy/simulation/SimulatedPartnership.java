@@ -7,9 +7,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -279,8 +281,10 @@ public final class SimulatedPartnership {
   public void beginMeetings(String reference) {
     TenantUser manager = world.manager();
     Instant now = read(reference).now();
+    Set<String> begun = new HashSet<>(); // one meeting may have several of the case's items
     for (CaseView.MeetingLink meeting : world.openCase(manager, reference).meetings()) {
-      if (meeting.startsAt().start().isAfter(now)) {
+      if (meeting.startsAt().start().isAfter(now)
+          && begun.add(meeting.body() + "/" + meeting.meeting())) {
         ScheduleCommand move =
             new ScheduleCommand.RescheduleMeeting(
                 new AtInstant(now.truncatedTo(ChronoUnit.MINUTES)));
