@@ -6,17 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.launch.TestScope;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.Option;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.engine.assessment.StepStatus;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +115,44 @@ class SimulationTest {
                 "-publication",
                 world -> Observer.NONE,
                 SimulationTest::publishInEachWay));
+  }
+
+  @TestFactory
+  @Tag("long")
+  Stream<DynamicTest> and_the_figures_agree_when_an_outside_body_asks_for_changes() {
+    return inEach(
+        Policy.distinct(),
+        (policy, seed) ->
+            play(policy, seed, "-changes", TaskChecks::new, SimulationTest::resubmitThenAmend));
+  }
+
+  private static void resubmitThenAmend(World world, Simulation simulation, FigureChecks figures) {
+    for (ReviewType type : world.reviewTypes()) {
+      for (OutsideApproval approval : OutsideApproval.in(type)) {
+        String reply = approval.reply().id();
+        Plot plot = new Plot(world.dice(), Plot.Depth.DEEP, Optional.of("amend"));
+        String reference = simulation.refer(type, plot);
+        CaseState state = CaseState.read(world, reference);
+        while (state.tasks().stream().noneMatch(task -> task.step().equals(reply))) {
+          assertThat(simulation.isPlaying()).as("%s reaches %s", reference, reply).isTrue();
+          simulation.playOneAct();
+          state = CaseState.read(world, reference);
+        }
+        String review = state.assessment().reviews().get(0).review();
+        world.execute(
+            world.manager(),
+            reference,
+            new DecisionCommand.Endorse(review, reply, "resubmit", Map.of()));
+        simulation.finish();
+        assertThat(
+                CaseState.read(world, reference)
+                    .assessment()
+                    .step(review, reply)
+                    .flatMap(StepStatus::outcome))
+            .contains("amend");
+        figures.check();
+      }
+    }
   }
 
   private static void publishInEachWay(World world, Simulation simulation, FigureChecks figures) {

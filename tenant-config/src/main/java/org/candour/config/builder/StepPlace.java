@@ -16,6 +16,7 @@ import org.candour.config.review.StatutorySteps;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -185,6 +186,11 @@ public final class StepPlace {
     return earlier.stream()
         .flatMap(id -> all.stream().filter(document -> document.step().id().equals(id)))
         .filter(document -> !document.isPerAgency())
+        // An outside body's letter is optional, and is not the partnership's to sign off.
+        .filter(
+            document ->
+                !(document.step().owner() instanceof Owner.Outside
+                    && document.step() instanceof Step.Endorsement))
         .filter(document -> publishers(document).stream().noneMatch(earlier::contains))
         .toList();
   }

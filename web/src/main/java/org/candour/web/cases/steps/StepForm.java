@@ -403,7 +403,8 @@ final class StepForm {
               ? "What did the agency reply?"
               : "Which of these applies?";
       case ENDORSE ->
-          view.isTheirs(target.review(), offer) && !(stepStatus.step().owner() instanceof Owner.Outside)
+          view.isTheirs(target.review(), offer)
+                  && !(stepStatus.step().owner() instanceof Owner.Outside)
               ? "What is your response?"
               : "What was their response?";
       case EXTEND -> "Which date?";
