@@ -303,6 +303,12 @@ final class OwnTenantCrawl {
     if (route.endsWith("/access/conflict-ended")) {
       return redirected("/access/conflict$", "/access/conflict-ended");
     }
+    if (route.endsWith("/access/specialist")) {
+      return redirected("/access/conflict$", "/access/specialist");
+    }
+    if (route.endsWith("/{reference}/targets")) {
+      return redirected("/access/conflict$", "/targets");
+    }
     if (route.endsWith("/protections/keep") || route.endsWith("/protections/allow")) {
       return redirected("/lift$", route.substring(route.lastIndexOf('/')));
     }

@@ -102,6 +102,23 @@ class MeetingPageFactoryTest {
   }
 
   @Test
+  void offer_to_add_an_action_and_no_decision_on_an_item_for_discussion() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView deciding = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+    MeetingView.CaseLabel label = deciding.label(deciding.status().items().get(0)).orElseThrow();
+    MeetingView discussing =
+        MeetingViewFixture.about(deciding, RecordCopy.with(label, "options", List.of()));
+    Instant start = deciding.status().startsAt().start();
+
+    assertThat(MeetingPages.html(scenes, discussing, start, FormData.empty()))
+        .contains("there is no decision to record", "/T-2026-0001/actions/add");
+    assertThat(MeetingPages.html(scenes, discussing, start.minusSeconds(1), FormData.empty()))
+        .doesNotContain("The decision can be recorded", "/actions/add");
+    assertThat(MeetingPages.html(scenes, deciding, start, FormData.empty()))
+        .doesNotContain("there is no decision to record", "/actions/add");
+  }
+
+  @Test
   void say_why_items_cannot_be_moved_once_the_pack_is_sent() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     MeetingView view = scenes.meeting(scenes.advance().decidedByBodies().get(0));
