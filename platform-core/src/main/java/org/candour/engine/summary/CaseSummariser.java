@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
@@ -55,7 +56,14 @@ public final class CaseSummariser {
   public CaseSummariser(CaseFile caseFile, Assessment assessment) {
     this.caseFile = caseFile;
     this.assessment = assessment;
-    this.entries = caseFile.journal().asOf(assessment.knownAt()).active().toList();
+    // Setting a target is no progress, so it must not make a stalled review look active.
+    this.entries =
+        caseFile
+            .journal()
+            .asOf(assessment.knownAt())
+            .active()
+            .filter(known -> !(known.event() instanceof TargetEvent))
+            .toList();
     this.plan = new PlanSummariser(entries);
     this.handovers = new ReviewHandovers(assessment, caseFile.journal().asOf(assessment.knownAt()));
     this.conduct = new ReviewFiguresCalculator(caseFile, assessment.knownAt()).of(assessment);

@@ -7,11 +7,13 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.TargetEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
@@ -59,6 +61,15 @@ class ExampleTargetsTest {
   private static CaseFile withTargets(ExampleRun run) {
     CaseFile file = run.caseFile();
     EntryMetadata last = file.journal().get(file.journal().size() - 1).metadata();
+    Instant later = run.now().plus(Duration.ofDays(30));
+    var metadata =
+        new EntryMetadata(
+            new AtInstant(later),
+            later,
+            last.by(),
+            EntryBasis.ACT,
+            last.framework(),
+            last.calendar());
     for (ReviewStatus review : run.status().reviews()) {
       for (StepStatus step : review.steps()) {
         if (TaskTargets.canHaveTarget(review, step)) {
@@ -68,7 +79,7 @@ class ExampleTargetsTest {
           file =
               file.plus(
                   new JournalEntry(
-                      file.subject(), file.journal().size() + 1L, last, set, Verdict.plain()));
+                      file.subject(), file.journal().size() + 1L, metadata, set, Verdict.plain()));
         }
       }
     }
