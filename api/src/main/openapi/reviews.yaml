@@ -17,6 +17,53 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ReviewReport" }
+  /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/comments:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: review, in: path, required: true, description: "The review's id, from the case.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getReviewReportComments
+      tags: [cases]
+      summary: Get the comments on a review's report, and the copy that was sent
+      description: >
+        For those who can read the report. Later edits do not change a copy, but an erasure or a restriction does.
+      parameters:
+        - { name: version, in: query, description: "The copy to return. Defaults to the latest.", schema: { type: integer, minimum: 1 } }
+      responses:
+        "200":
+          description: The comments and the copy.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReportComments" }
+        "400": { $ref: "#/components/responses/BadInput" }
+    post:
+      operationId: commentOnReviewReport
+      tags: [cases]
+      summary: Send a review's report for comment, comment on it or answer a comment
+      description: >
+        The business unit sends a copy to those in the deciding group who can read the report. Sign-off does not wait for
+        their comments, and closes the round.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ReviewReportCommentEntry" }
+            example: { do: circulate-draft, closes: "2026-02-02" }
+      responses:
+        "200":
+          description: The comments and the latest copy.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewReportComments" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
   /partnerships/{partnership}/cases/{reference}/reviews/{review}/report/entries:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -820,6 +867,27 @@ components:
         replaced: { description: "Whether a later version has replaced the one commented on." }
         nothing: { description: "Whether the reply is “no comments”." }
         accepted: { description: "Absent until the comment is answered." }
+    ReviewReportComments:
+      x-record: org.candour.api.reviews.reports.ReportCommentsResponse
+      properties:
+        version: { description: "The number of the copy in `sections`. Absent if none has been sent." }
+    ReviewReportCopySection:
+      x-record: org.candour.api.reviews.reports.ReportCommentsResponse$SectionResponse
+    ReviewReportCommentEntry:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [circulate-draft, comment-on-draft, no-comments, answer-comment] }
+        closes: { type: string, format: date, description: "Required for `circulate-draft`: the last day for comments." }
+        message: { type: string, maxLength: 20000, description: "For `circulate-draft`." }
+        version: { type: integer, description: "Required for `comment-on-draft` and `no-comments`." }
+        agency: { type: string, description: "The agency for which the business unit records a reply." }
+        where: { type: string, maxLength: 200, description: "The section or paragraph." }
+        text: { type: string, maxLength: 20000, description: "Required for `comment-on-draft`." }
+        comment: { type: integer, format: int64, description: "For `answer-comment`." }
+        accepted: { type: boolean }
+        reply: { type: string, maxLength: 20000, description: "Required if the comment is not accepted." }
     ReviewDocumentEntry:
       type: object
       required: [do]

@@ -11,9 +11,20 @@ import org.candour.domain.storage.Stored;
 
 /** An event in the round of comments on a draft of one of a review's documents. */
 public sealed interface CommentEvent extends JournalEvent {
+  /**
+   * Stands for the report that is written in Candour, in place of an attached document. No id in a
+   * policy can have this form. Each circulation is a version: the report as the earlier entries
+   * define it.
+   */
+  String REPORT = "_report";
+
   String review();
 
   String document();
+
+  default boolean concernsReport() {
+    return document().equals(REPORT);
+  }
 
   /**
    * A version was sent to the members of these bodies.

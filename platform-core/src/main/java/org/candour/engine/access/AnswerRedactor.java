@@ -333,6 +333,12 @@ final class AnswerRedactor {
     if (event instanceof FurtherReferralEvent.ReferralAdded added) {
       return hidden.contains(new ReviewStepKey(added.review(), Paper.REFERRAL));
     }
+    if (event instanceof CommentEvent comment && comment.concernsReport()) {
+      return assessment
+          .review(comment.review())
+          .filter(review -> ReportAccess.quotesRestrictedPaper(review, papers))
+          .isPresent();
+    }
     if (event instanceof CommentEvent comment) { // a comment may quote the draft
       return assessment
           .review(comment.review())

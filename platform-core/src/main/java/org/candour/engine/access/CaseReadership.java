@@ -30,6 +30,12 @@ public final class CaseReadership implements Readership {
   }
 
   @Override
+  public List<PersonId> reportCommenters(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template) {
+    return new ReportSigners(caseFile, assessment, review, template).commenters();
+  }
+
+  @Override
   public boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person) {
     return !OutstandingDeclarations.by(person, caseFile, assessment).isEmpty()
         && new AccessRules(caseFile, assessment).of(person).open();

@@ -1,5 +1,6 @@
 package org.candour.engine.access;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,6 +64,30 @@ public record ReportSigners(
         .toList();
   }
 
+  /**
+   * Returns who is asked to comment on the report: those who take its decisions, or attended in
+   * their place, and can read it. The business unit writes it, so is not asked.
+   */
+  public List<PersonId> commenters() {
+    Authority authority = authority();
+    return Stream.concat(
+            decisions()
+                .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+                .flatMap(step -> holders(step.step().owner())),
+            seatedAt(SendingRule.decidingMeeting(review, template, caseFile.journal())))
+        .distinct()
+        .filter(person -> !authority.isBusinessUnit(person) && canRead(person))
+        .sorted(Comparator.comparing(PersonId::value))
+        .toList();
+  }
+
+  private static Stream<PersonId> seatedAt(Optional<Sitting> meeting) {
+    return meeting.stream()
+        .flatMap(sitting -> sitting.present().stream())
+        .filter(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes())
+        .map(Attendee::person);
+  }
+
   private List<PersonId> usual() {
     return groups()
         .map(group -> group.get().distinct().filter(this::canRead).toList())
@@ -76,11 +101,7 @@ public record ReportSigners(
     return Stream.of(
         () -> template.signer().stream().flatMap(this::holders),
         () -> meeting.flatMap(Sitting::chair).stream(),
-        () ->
-            meeting.stream()
-                .flatMap(sitting -> sitting.present().stream())
-                .filter(attendee -> attendee.as().seated() && attendee.terms().countsOrVotes())
-                .map(Attendee::person),
+        () -> seatedAt(meeting),
         this::membersWhoAgreed,
         () ->
             decisions()

@@ -124,7 +124,7 @@ final class CaseEventValidator {
     } else if (event instanceof ReportEvent reportEvent) {
       ReportValidator.validate(reportEvent, context, caseFile, readership, result);
     } else if (event instanceof CommentEvent commentEvent) {
-      new CommentValidator(context, caseFile, result).validate(commentEvent);
+      new CommentValidator(context, caseFile, readership, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {
       new LearningValidator(context, caseFile, readership, result).validate(learningEvent);
     } else if (event instanceof AuditEvent auditEvent) {

@@ -22,10 +22,15 @@ import org.candour.engine.validation.UnknownIds;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates sending a draft for comment, a comment, and the author's answer to it. */
-record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult result) {
+record CommentValidator(
+    CaseContext context, CaseFile caseFile, Readership readership, ValidationResult result) {
 
   void validate(CommentEvent event) {
     Optional<ReviewStatus> review = context.review(event.review(), result);
+    if (review.isPresent() && event.concernsReport()) {
+      new ReportCommentValidator(this, review.get()).validate(event);
+      return;
+    }
     Optional<ReviewDocument> document =
         review.flatMap(found -> ReviewDocument.find(found.type(), event.document()));
     if (review.isEmpty() || document.isEmpty()) {
@@ -63,7 +68,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
     }
   }
 
-  private PersonId person() {
+  PersonId person() {
     return context.proposal().by().person();
   }
 
@@ -97,6 +102,10 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
                   + latest.get().number()
                   + ", can be sent for comment."));
     }
+    validateRequest(event, closes);
+  }
+
+  void validateRequest(CommentEvent event, LocalDate closes) {
     if (closes.isBefore(context.authority().day())) {
       result.addViolation(
           Reason.input("closes", "The last day for comments must be today or later."));
@@ -143,9 +152,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
       result.addViolation(
           Reason.integrity("version", "The agency has already replied on this version."));
     }
-    if (context.authority().day().isAfter(closes.get())) {
-      result.flagLate("Comments closed on " + LondonTime.format(closes.get()) + ".");
-    }
+    flagIfLate(closes.get());
     if (documents
         .latest(comment.document(), Optional.empty())
         .filter(latest -> latest.number() > comment.version())
@@ -154,7 +161,13 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
     }
   }
 
-  private void validateAgency(String agency) {
+  void flagIfLate(LocalDate closes) {
+    if (context.authority().day().isAfter(closes)) {
+      result.flagLate("Comments closed on " + LondonTime.format(closes) + ".");
+    }
+  }
+
+  void validateAgency(String agency) {
     if (!context.framework().knowsAgency(agency)) {
       result.addViolation(
           UnknownIds.refusal(agency, "agency", context.framework().agencies().keySet(), "agency"));
@@ -163,7 +176,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
     }
   }
 
-  private void validateText(CommentEvent.DraftCommented comment, boolean hasReplied) {
+  void validateText(CommentEvent.DraftCommented comment, boolean hasReplied) {
     if (!comment.nothing()) {
       result.addViolation(
           NarrativeCheck.required(
@@ -182,7 +195,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
     }
   }
 
-  private void validateAnswer(CommentEvent.CommentAnswered answer, Comments comments) {
+  void validateAnswer(CommentEvent.CommentAnswered answer, Comments comments) {
     Optional<Comments.Comment> comment =
         comments.all().stream()
             .filter(

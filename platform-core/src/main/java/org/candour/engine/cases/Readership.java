@@ -23,6 +23,10 @@ public interface Readership {
   List<PersonId> reportStandIns(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
 
+  /** Returns who is asked to comment on a review's report. */
+  List<PersonId> reportCommenters(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
+
   /** Returns whether a person has access to the case and has yet to make its declarations. */
   boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person);
 

@@ -10,6 +10,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /** Reads the circulations of one document's drafts, and the comments on them. */
@@ -17,6 +18,31 @@ public record Comments(String review, String document, List<KnownEntry> entries)
 
   public static Comments on(ReviewDocuments documents, String document) {
     return new Comments(documents.review().review(), document, documents.entries());
+  }
+
+  /** Reads those of the report that is written in Candour. */
+  public static Comments onReport(String review, List<JournalEntry> journal) {
+    return new Comments(
+        review,
+        CommentEvent.REPORT,
+        isAnyCirculated(journal) ? Journal.of(journal).known() : List.of());
+  }
+
+  /** Returns the number of the report's next version. That of a withdrawn one is not used again. */
+  public int nextVersion() {
+    return 1
+        + (int)
+            entries.stream()
+                .filter(
+                    known ->
+                        known.event() instanceof CommentEvent.DraftCirculated round
+                            && round.review().equals(review)
+                            && round.document().equals(document))
+                .count();
+  }
+
+  public Optional<Round> latestRound() {
+    return rounds().stream().reduce((earlier, later) -> later);
   }
 
   /** One circulation of a version. */

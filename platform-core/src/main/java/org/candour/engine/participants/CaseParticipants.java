@@ -241,7 +241,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
         .journal()
         .asOf(whole.knownAt())
         .active(CommentEvent.DraftCirculated.class)
-        .filter(round -> round.review().equals(review.review()))
+        // The report goes only to those who can already read it.
+        .filter(round -> round.review().equals(review.review()) && !round.concernsReport())
         .flatMap(round -> round.bodies().stream())
         .map(
             body ->

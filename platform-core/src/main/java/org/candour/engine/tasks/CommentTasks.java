@@ -23,6 +23,12 @@ record CommentTasks(ReviewDocuments documents, DocumentRoles roles) {
     }
     List<RequestedTask> tasks = new ArrayList<>();
     for (ReviewStatus review : assessment.reviews()) {
+      review
+          .type()
+          .report()
+          .ifPresent(
+              report ->
+                  tasks.addAll(new ReportCommentTasks(caseFile, assessment, review, report).all()));
       ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
       for (ReviewDocument document : ReviewDocument.of(review.type())) {
         new CommentTasks(documents, DocumentRoles.of(caseFile, assessment, review, document))
@@ -84,7 +90,7 @@ record CommentTasks(ReviewDocuments documents, DocumentRoles roles) {
   }
 
   /** A new round asks nothing more of the author until someone comments. */
-  private static JournalEntry lastCommentedOn(List<JournalEntry> sendings, Comments comments) {
+  static JournalEntry lastCommentedOn(List<JournalEntry> sendings, Comments comments) {
     long latest =
         comments.all().stream().mapToLong(comment -> comment.entry().sequence()).max().orElse(0);
     return sendings.stream()

@@ -3,6 +3,7 @@ package org.candour.engine.text;
 import java.util.List;
 import org.candour.domain.body.Body;
 import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -14,8 +15,13 @@ record CommentEntryFormatter(CaseNames names) {
     String document =
         names
             .review(event.review())
-            .flatMap(review -> ReviewDocument.find(review.type(), event.document()))
-            .map(found -> "“" + found.name() + "”")
+            .flatMap(
+                review ->
+                    event.concernsReport()
+                        ? review.type().report().map(ReportTemplate::name)
+                        : ReviewDocument.find(review.type(), event.document())
+                            .map(ReviewDocument::name))
+            .map(name -> "“" + name + "”")
             .orElse("a document");
     if (event instanceof CommentEvent.DraftCirculated round) {
       List<String> bodies =
@@ -24,7 +30,11 @@ record CommentEntryFormatter(CaseNames names) {
               .toList();
       return EntryText.of(
           "Version " + round.version() + " of " + document + " sent for comment",
-          "Sent to " + Sentence.and(bodies) + ".",
+          "Sent to "
+              + (event.concernsReport()
+                  ? "the members of the deciding group who can read it"
+                  : Sentence.and(bodies))
+              + ".",
           "Comments close on " + LondonTime.format(round.closes()) + ".");
     }
     if (event instanceof CommentEvent.DraftCommented comment) {

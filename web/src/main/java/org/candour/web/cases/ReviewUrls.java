@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import org.candour.domain.journal.CommentEvent;
 import org.candour.web.common.Urls;
 
 /** The URLs of a review's pages that tasks lead to, below the URL of its case. */
@@ -10,8 +11,11 @@ public final class ReviewUrls {
     return caseUrl + Urls.of("reviews", review, "report");
   }
 
+  /** Returns the page of a document, on which its drafts are commented on. */
   public static String document(String caseUrl, String review, String document) {
-    return caseUrl + Urls.of("reviews", review, "documents", document);
+    return document.equals(CommentEvent.REPORT)
+        ? report(caseUrl, review) + "/comments"
+        : caseUrl + Urls.of("reviews", review, "documents", document);
   }
 
   /** Returns the publication page with one release's form open, since a case can have several. */

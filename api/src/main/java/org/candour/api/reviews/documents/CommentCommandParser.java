@@ -1,11 +1,14 @@
 package org.candour.api.reviews.documents;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.application.common.command.CommentCommand;
+import org.candour.application.reviews.reports.ReportService;
+import org.candour.domain.journal.CommentEvent;
 
 /** Parses a command on the comments of a draft, selected by {@code do}. */
 public final class CommentCommandParser {
@@ -28,7 +31,28 @@ public final class CommentCommandParser {
   }
 
   public static CommentCommand read(JsonRequest json, String review, String document) {
-    return switch (json.oneOf("do", ACTIONS, Action.NO_COMMENTS)) {
+    return read(json.oneOf("do", ACTIONS, Action.NO_COMMENTS), json, review, document);
+  }
+
+  /**
+   * Reads a command on the report, which has no fact checks, and whose copies the service numbers.
+   */
+  public static CommentCommand readOnReport(JsonRequest json, String review) {
+    Map<String, Action> actions = new HashMap<>(ACTIONS);
+    actions
+        .values()
+        .removeAll(
+            Set.of(Action.PROPOSE_FACT_CHECK, Action.SEND_FACT_CHECK, Action.DECLINE_FACT_CHECK));
+    Action action = json.oneOf("do", actions, Action.NO_COMMENTS);
+    return action == Action.CIRCULATE_DRAFT
+        ? ReportService.circulation(
+            review, json.day("closes"), json.optionalNarrative("message").orElse(""))
+        : read(action, json, review, CommentEvent.REPORT);
+  }
+
+  private static CommentCommand read(
+      Action action, JsonRequest json, String review, String document) {
+    return switch (action) {
       case CIRCULATE_DRAFT ->
           new CommentCommand.CirculateDraft(
               review,

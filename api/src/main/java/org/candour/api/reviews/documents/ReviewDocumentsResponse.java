@@ -87,8 +87,13 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         document.rules().commentsFrom(),
         missingSections,
         view.versions().stream().map(ReviewDocumentsResponse::of).toList(),
-        view.rounds().stream().map(ReviewDocumentsResponse::of).toList(),
-        view.comments().stream().map(comment -> of(all, view, comment)).toList(),
+        view.rounds().stream().map(ReviewDocumentsResponse::circulation).toList(),
+        view.comments().stream()
+            .map(
+                comment ->
+                    comment(
+                        comment, view.isOnReplacedVersion(comment), all.author(comment.entry())))
+            .toList(),
         Optional.of(view.factCheck())
             .filter(checks -> document.rules().checkedByAgencies() || !checks.checks().isEmpty())
             .map(FactCheckResponse::of));
@@ -108,7 +113,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         version.attached().recorded());
   }
 
-  private static CirculationResponse of(DocumentView.Round shown) {
+  public static CirculationResponse circulation(DocumentView.Round shown) {
     CommentEvent.DraftCirculated event = shown.round().event();
     return new CirculationResponse(
         event.version(),
@@ -118,13 +123,13 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         shown.awaited());
   }
 
-  private static CommentResponse of(
-      DocumentsView all, DocumentView view, Comments.Comment comment) {
+  /** Describes a comment on an attached draft, or on the report. */
+  public static CommentResponse comment(Comments.Comment comment, boolean replaced, String author) {
     return new CommentResponse(
         comment.entry().sequence(),
         comment.event().version(),
-        view.isOnReplacedVersion(comment),
-        all.author(comment.entry()),
+        replaced,
+        author,
         comment.event().agency(),
         comment.entry().metadata().recorded(),
         comment.event().nothing(),

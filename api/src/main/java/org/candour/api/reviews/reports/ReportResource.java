@@ -6,13 +6,17 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
+import org.candour.api.reviews.documents.CommentCommandParser;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.ReportSection;
@@ -22,6 +26,7 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for the report that a review sends to an outside body. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/report")
@@ -48,6 +53,35 @@ public class ReportResource extends AbstractResource {
     json.validate();
     return responses()
         .toResponse(reportService.execute(user, reference, keepingText(command), options));
+  }
+
+  /** Returns the comments, with the latest copy that was sent or the one in {@code version}. */
+  @GET
+  @Path("comments")
+  public ReportCommentsResponse comments(@QueryParam("version") @Nullable String version) {
+    if (version != null && !version.matches("[0-9]{1,9}")) {
+      throw InvalidRequestException.of("version", "“version” must be a whole number.");
+    }
+    return ReportCommentsResponse.of(
+        found(
+            reportService.comments(
+                user(), reference, review, Optional.ofNullable(version).map(Integer::valueOf))));
+  }
+
+  /**
+   * Sends the report for comment, comments on it or answers a comment, as selected by {@code do}.
+   */
+  @POST
+  @Path("comments")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(ONE_NARRATIVE)
+  public Response comment(JsonRequest json) {
+    TenantUser user = caller().user();
+    CommentCommand command = CommentCommandParser.readOnReport(json, review);
+    CommandOptions options = commandOptions().idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.okWithoutETag(
+        reportService.comment(user, reference, command, options), ReportCommentsResponse::of);
   }
 
   @GET

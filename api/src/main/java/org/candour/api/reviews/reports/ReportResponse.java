@@ -36,7 +36,9 @@ public record ReportResponse(
     List<String> recommendations,
     List<String> coveredQuestions,
     List<String> uncheckedSections,
-    long recordVersion)
+    long recordVersion,
+    List<String> emptySections,
+    long unansweredComments)
     implements JsonResponse {
 
   /** A person who can be asked to sign the report off. */
@@ -53,7 +55,13 @@ public record ReportResponse(
   }
 
   /** A table that is built from the record. */
-  public record TableResponse(String name, List<String> columns, List<List<String>> rows) {}
+  public record TableResponse(String name, List<String> columns, List<List<String>> rows) {
+    static List<TableResponse> of(ReportSection section) {
+      return Stream.concat(section.leadingTables().stream(), section.trailingTables().stream())
+          .map(table -> new TableResponse(table.name(), table.heads(), table.rows()))
+          .toList();
+    }
+  }
 
   /** A question that the policy leaves to a section. */
   public record QuestionResponse(
@@ -95,9 +103,7 @@ public record ReportResponse(
           section.template().name(),
           section.hint(),
           section.template().optional(),
-          Stream.concat(section.leadingTables().stream(), section.trailingTables().stream())
-              .map(table -> new TableResponse(table.name(), table.heads(), table.rows()))
-              .toList(),
+          TableResponse.of(section),
           section.text(),
           section.content().asMarkdown(),
           Optional.of(section.revision()).filter(revision -> revision > 0),
@@ -132,7 +138,9 @@ public record ReportResponse(
         report.recommendationsWithoutActions(),
         report.coveredQuestions(),
         report.unchecked().sections(),
-        report.unchecked().recordVersion());
+        report.unchecked().recordVersion(),
+        report.emptySections().stream().map(ReportSection::id).toList(),
+        report.comments().unanswered());
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {

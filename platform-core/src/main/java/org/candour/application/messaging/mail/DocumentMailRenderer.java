@@ -3,6 +3,7 @@ package org.candour.application.messaging.mail;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.request.LoadedCase;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
@@ -110,6 +111,7 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
 
   private MailItem comments(Task task) {
     boolean asked = task.kind() == Task.Kind.COMMENT;
+    boolean onReport = task.step().equals(CommentEvent.REPORT);
     return item(
         task.name(),
         asked
@@ -125,8 +127,8 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
             reference,
             "reviews",
             task.review(),
-            "documents",
-            task.step()));
+            onReport ? "report" : "documents",
+            onReport ? "comments" : task.step()));
   }
 
   private MailItem factCheck(Task task) {

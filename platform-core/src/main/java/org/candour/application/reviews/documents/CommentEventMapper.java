@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.Caller;
@@ -14,9 +15,14 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 
-/** Turns a command on a draft into its events. */
-record CommentEventMapper(Caller caller, DocumentView document) {
-  List<JournalEvent> eventsFor(CommentCommand command) {
+/**
+ * Turns a command on a draft into its events.
+ *
+ * @param checkingAgency the caller's agency that was asked to check a version, if any
+ */
+public record CommentEventMapper(
+    Caller caller, Function<Integer, Optional<String>> checkingAgency) {
+  public List<JournalEvent> eventsFor(CommentCommand command) {
     if (!(command instanceof CommentCommand.SendFactCheck send)) {
       return List.of(eventFor(command));
     }
@@ -57,10 +63,7 @@ record CommentEventMapper(Caller caller, DocumentView document) {
           command.review(),
           command.document(),
           comment.version(),
-          comment
-              .agency()
-              .or(() -> document.factCheck().ownAgency(comment.version()))
-              .or(this::ownAgency),
+          comment.agency().or(() -> checkingAgency.apply(comment.version())).or(this::ownAgency),
           comment.nothing(),
           answers);
     }

@@ -165,7 +165,8 @@ public record DocumentService(
             .find(command.review(), command.document())
             .orElseThrow(() -> RollbackException.notFound("document"));
     List<JournalEvent> events =
-        new CommentEventMapper(context.caller(), document).eventsFor(command);
+        new CommentEventMapper(context.caller(), document.factCheck()::ownAgency)
+            .eventsFor(command);
     RequestContext.OpenedCase after =
         new CaseCommandHandler(context).appendAndReload(opened, events);
     // Only a valid command gets this far, so the version is the latest and the caller manages it.

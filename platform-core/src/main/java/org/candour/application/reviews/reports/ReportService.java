@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.function.Predicate;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.papers.LetterheadService;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.RollbackException;
@@ -18,7 +20,9 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.sections.PrintGaps;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.documents.CommentEventMapper;
 import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 
@@ -138,6 +142,63 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
           return after;
         },
         () -> view(user, reference, command.review()));
+  }
+
+  /**
+   * Returns the comments with a copy that was sent, and logs the access. Empty if the user may not
+   * read the report, or there is no such version.
+   *
+   * @param version empty for the latest, if any
+   */
+  public Optional<ReportCommentsView> comments(
+      TenantUser user, String reference, String review, Optional<Integer> version) {
+    return read(
+            user,
+            reference,
+            review,
+            (request, report) ->
+                new ReportViewBuilder(request, request.open(reference).orElseThrow())
+                    .comments(report, version))
+        .filter(view -> version.isEmpty() || view.copy().isPresent());
+  }
+
+  /** Creates the command that sends the report for comment. The service numbers the copy. */
+  public static CommentCommand circulation(String review, LocalDate closes, String message) {
+    return new CommentCommand.CirculateDraft(
+        review, CommentEvent.REPORT, 0, List.of(), closes, message);
+  }
+
+  /** Sends the report for comment, comments on it or answers a comment. */
+  public Outcome<ReportCommentsView> comment(
+      TenantUser user, String reference, CommentCommand command, CommandOptions options) {
+    return runner.onCase(
+        user,
+        reference,
+        command,
+        options,
+        (context, opened) -> {
+          ReportView before = require(context.request(), opened, command.review());
+          CommentCommand numbered =
+              command instanceof CommentCommand.CirculateDraft send
+                  ? new CommentCommand.CirculateDraft(
+                      send.review(),
+                      send.document(),
+                      before.comments().nextVersion(),
+                      List.of(),
+                      send.closes(),
+                      send.message())
+                  : command;
+          RequestContext.OpenedCase after =
+              new CaseCommandHandler(context)
+                  .appendAndReload(
+                      opened,
+                      new CommentEventMapper(context.caller(), version -> Optional.empty())
+                          .eventsFor(numbered));
+          context.request().logPaper(before.template().name(), after.row().id());
+          return new ReportViewBuilder(context.request(), after)
+              .comments(require(context.request(), after, command.review()), Optional.empty());
+        },
+        () -> comments(user, reference, command.review(), Optional.empty()));
   }
 
   private static void requirePrintable(ReportView report) {

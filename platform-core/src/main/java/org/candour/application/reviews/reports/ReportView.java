@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.common.sections.SectionGap;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -19,6 +20,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.documents.Comments;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
@@ -100,6 +102,27 @@ public record ReportView(
 
   public List<ReportSection> missingSections() {
     return sections.stream().filter(ReportSection::isMissing).toList();
+  }
+
+  /** Returns the optional sections that are empty. They do not stop it being sent for sign-off. */
+  public List<ReportSection> emptySections() {
+    return sections.stream()
+        .filter(section -> section.gaps().contains(SectionGap.unwritten(false)))
+        .toList();
+  }
+
+  /** Returns the copies that were sent for comment, and the comments on them. */
+  public Comments comments() {
+    return Comments.onReport(review.review(), caseView.history());
+  }
+
+  /** Whether comments can still be asked for and made. */
+  boolean takesComments() {
+    return isWritable() && state() != ReportStatus.State.SIGNED_OFF;
+  }
+
+  public boolean canSendForComment() {
+    return takesComments() && caseView.caller().inBusinessUnit();
   }
 
   /** Returns the sending steps' questions that the written sections answer, once signed off. */

@@ -31,6 +31,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReportTextChecks;
+import org.candour.engine.documents.Comments;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportContent;
@@ -70,6 +71,7 @@ record ReportViewBuilder(
         body(
             new ReviewRecord(named, review, Long.MAX_VALUE, ReportLayout.hasEveryReferral(status)),
             status,
+            status.fixedVersion(),
             unchecked);
     ReportBody shown =
         status
@@ -155,7 +157,43 @@ record ReportViewBuilder(
                     new ReviewRecord(
                         view, review, submission.sequence(), ReportLayout.hasEveryReferral(status)),
                     status,
+                    Optional.of(submission),
                     unchecked));
+  }
+
+  /**
+   * Returns a report's comments, with one of the copies that were sent. Like a submitted report, a
+   * copy is rebuilt for its reader from the entries before it.
+   *
+   * @param version empty for the latest
+   */
+  ReportCommentsView comments(ReportView report, Optional<Integer> version) {
+    return new ReportCommentsView(
+        report,
+        new ReportSigners(
+                opened.caseFile(), opened.assessment(), report.review(), report.template())
+            .commenters(),
+        report.comments().rounds().stream()
+            .filter(round -> version.isEmpty() || version.get() == round.event().version())
+            .reduce((earlier, later) -> later)
+            .flatMap(round -> copy(report, round)));
+  }
+
+  private Optional<ReportCommentsView.Copy> copy(ReportView report, Comments.Round round) {
+    String review = report.review().review();
+    ReportStatus then =
+        ReportStatus.of(
+            review,
+            report.caseView().history().stream()
+                .filter(entry -> entry.sequence() < round.entry().sequence())
+                .toList());
+    JournalEntry fixed = then.fixedVersion().orElse(round.entry());
+    return asSubmitted(
+            review, fixed, namedAt(report.caseView(), fixed).names(), then, report.unchecked())
+        .map(
+            body ->
+                new ReportCommentsView.Copy(
+                    round, body.subtitle(), body.opening(), body.sections()));
   }
 
   /** Assesses the case without later entries, or the meanings of later versions of the policy. */
@@ -182,10 +220,12 @@ record ReportViewBuilder(
   /** A submission that stores no version is taken to have used the one that was in force. */
   private DeclaredMeanings meanings(JournalEntry submission) {
     FrameworkHistory policy = request.data().history();
-    Optional<Integer> stored =
-        submission.event() instanceof ReportEvent.ReportRedirected redirected
-            ? redirected.meanings()
-            : ((ReportEvent.ReportSubmitted) submission.event()).meanings();
+    Optional<Integer> stored = Optional.empty();
+    if (submission.event() instanceof ReportEvent.ReportRedirected redirected) {
+      stored = redirected.meanings();
+    } else if (submission.event() instanceof ReportEvent.ReportSubmitted submitted) {
+      stored = submitted.meanings();
+    }
     return stored
         .or(
             () ->
@@ -196,7 +236,11 @@ record ReportViewBuilder(
         .orElseGet(() -> DeclaredMeanings.current(policy));
   }
 
-  private ReportBody body(ReviewRecord record, ReportStatus status, UncheckedText unchecked) {
+  private ReportBody body(
+      ReviewRecord record,
+      ReportStatus status,
+      Optional<JournalEntry> fixed,
+      UncheckedText unchecked) {
     RestrictedWords restricted = RestrictedContent.in(opened.journal().entries()).words();
     RestrictedWords hidden =
         editing
@@ -208,17 +252,13 @@ record ReportViewBuilder(
         ReportMaterial.of(
             record,
             status,
-            status
-                .fixedVersion()
+            fixed
                 .map(this::meanings)
                 .orElseGet(() -> DeclaredMeanings.current(request.data().history())),
             restricted,
             // The day is fixed at submission, so that a birthday does not outdate the report.
             LondonTime.dayOf(
-                status
-                    .fixedVersion()
-                    .map(entry -> entry.metadata().recorded())
-                    .orElse(request.now())));
+                fixed.map(entry -> entry.metadata().recorded()).orElse(request.now())));
     ReportContent content =
         new ReportContent(material.template(), status, record.answers(), record.plan());
     ReportGaps gaps = new ReportGaps(material, content, unchecked);

@@ -10,6 +10,7 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.progress.OpenTaskItem;
 import org.candour.application.work.worklist.TaskQuery;
+import org.candour.domain.journal.CommentEvent;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.tasks.Task;
 
@@ -23,13 +24,17 @@ public record ReviewTaskService(QueryRunner queries) {
     return queries.read(user, AssignedReview::all);
   }
 
-  /** Returns the drafts that the user has to comment on, and those with comments to answer. */
+  /**
+   * Returns the attached drafts that the user has to comment on, and those with comments to answer.
+   */
   public List<OpenTaskItem> commentTasks(TenantUser user) {
     return queries.read(user, ReviewTaskService::commentTasks).orElse(List.of());
   }
 
   private static List<OpenTaskItem> commentTasks(RequestContext request) {
-    return TaskQuery.of(request).personal(Task.Kind.COMMENT, Task.Kind.ANSWER_COMMENTS);
+    return TaskQuery.of(request).personal(Task.Kind.COMMENT, Task.Kind.ANSWER_COMMENTS).stream()
+        .filter(item -> !item.task().step().equals(CommentEvent.REPORT))
+        .toList();
   }
 
   /** What a task on a report or publication asks for. */

@@ -34,6 +34,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.reviews.comments.CommentForms;
 
 /** The page of one document, on which a draft is circulated, commented on and answered. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
@@ -44,10 +45,6 @@ public class DocumentController extends AbstractTaskController {
       Control.date("closes", "The last day for comments")
           .required("Enter the last day for comments");
   private static final Control<String> MESSAGE = Control.text("message");
-
-  private static final Control<String> AGENCY = Control.text("agency");
-  private static final Control<String> WHERE = Control.text("where");
-  private static final Control<String> TEXT = Control.text("text");
 
   @Inject DocumentService documentService;
   @Inject HomeService homeService;
@@ -72,9 +69,14 @@ public class DocumentController extends AbstractTaskController {
       case "circulate" -> circulate(flow, data);
       case FactCheckForm.PROPOSE, FactCheckForm.SEND, FactCheckForm.DECLINE ->
           factCheck(flow, data);
-      case "answer" -> answer(flow, data);
-      default -> comment(flow, data);
+      // Someone who has made one comment may have more.
+      case "answer", "nothing" -> thenNextTask(() -> reply(flow, data));
+      default -> reply(flow, data);
     };
+  }
+
+  private Response reply(FormFlow flow, FormData data) {
+    return new CommentForms<>(review, document, this::execute, this::redirect).submit(flow, data);
   }
 
   private Response circulate(FormFlow flow, FormData data) {
@@ -107,50 +109,6 @@ public class DocumentController extends AbstractTaskController {
                     options ->
                         execute(FactCheckForm.command(data, review, document, version), options),
                     after -> redirect(after, FactCheckForm.confirmation(data))));
-  }
-
-  private Response answer(FormFlow flow, FormData data) {
-    int comment = numberOrZero(data.text("comment"));
-    Control<Boolean> accepted =
-        Control.text("accepted-" + comment)
-            .required("Select whether you accept the comment")
-            .map("yes"::equals);
-    Control<String> reply = Control.text("reply-" + comment);
-    Supplier<CommentCommand> command =
-        () ->
-            new CommentCommand.AnswerComment(
-                review, document, comment, accepted.get(data), reply.find(data).orElse(""));
-    return thenNextTask(
-        () ->
-            flow.controls(accepted)
-                .refusalAt(CommentEvent.CommentAnswered.REPLY, reply.name())
-                .submit(
-                    data,
-                    options -> execute(command.get(), options),
-                    after -> redirect(after, FlashMessage.COMMENT_ANSWERED)));
-  }
-
-  private Response comment(FormFlow flow, FormData data) {
-    boolean noComments = data.is("do", "nothing");
-    CommentCommand command =
-        new CommentCommand.CommentOnDraft(
-            review,
-            document,
-            numberOrZero(data.text("version")),
-            AGENCY.find(data),
-            noComments,
-            WHERE.find(data).orElse(""),
-            TEXT.find(data).orElse(""));
-    FlashMessage message = noComments ? FlashMessage.NO_COMMENTS : FlashMessage.COMMENT_SENT;
-    Supplier<Response> send =
-        () ->
-            flow.controls(AGENCY)
-                .refusalAt(CommentEvent.DraftCommented.WHERE, WHERE.name())
-                .refusalAt(CommentEvent.DraftCommented.TEXT, TEXT.name())
-                .submit(
-                    data, options -> execute(command, options), after -> redirect(after, message));
-    // Someone who has made one comment may have more.
-    return noComments ? thenNextTask(send) : send.get();
   }
 
   private Outcome<DocumentsView> execute(CommentCommand command, CommandOptions options) {

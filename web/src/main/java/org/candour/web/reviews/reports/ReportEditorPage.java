@@ -133,6 +133,7 @@ public record ReportEditorPage(
     String caseUrl = CaseHeader.url(view);
     String url = ReviewUrls.report(caseUrl, report.review().review());
     Map<String, String> destinations = new HashMap<>();
+    destinations.put("comments", ReportCommentsPage.url(report));
     boolean lists = report.template().listsRecommendations(section.template());
 
     if (view.caller().canManageCases()) {

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.application.reviews.reports.SignerChoice;
 import org.candour.domain.form.Option;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
@@ -22,6 +24,7 @@ import org.candour.domain.time.LondonTime;
  * @param standIns those it can be redirected to, starting with anyone who is covering
  * @param awaited the id of the person who has to sign it off now; may be empty
  * @param reader the user's own id
+ * @param emptySections the names of the optional sections that are empty
  */
 public record SignOffPanel(
     String title,
@@ -33,7 +36,9 @@ public record SignOffPanel(
     List<Option> usual,
     List<Option> standIns,
     String awaited,
-    String reader) {
+    String reader,
+    List<String> emptySections,
+    CommentsPanel comments) {
 
   static SignOffPanel of(ReportView report) {
     SignerChoice choice = report.signerChoice();
@@ -62,7 +67,18 @@ public record SignOffPanel(
                 .toList()
             : List.of(),
         report.status().awaitedChair().map(PersonId::value).orElse(""),
-        report.reader().value());
+        report.reader().value(),
+        report.emptySections().stream().map(section -> section.template().name()).toList(),
+        CommentsPanel.of(report));
+  }
+
+  /** Names the empty sections in a sentence, which is itself empty if there are none. */
+  public String emptyNotice() {
+    return emptySections.isEmpty()
+        ? ""
+        : Sentence.and(emptySections.stream().map(name -> "“" + name + "”").toList())
+            + Plural.choose(emptySections.size(), " is", " are")
+            + " empty. You can still send the report.";
   }
 
   /** Returns everyone it can be sent to. Those who are away come after those who can stand in. */

@@ -13,6 +13,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.common.form.FormFrame;
+import org.candour.web.reviews.comments.CommentThread;
 import org.candour.web.reviews.documents.DocumentPage;
 import org.candour.web.reviews.documents.FactCheckSection;
 import org.junit.jupiter.api.DisplayName;
@@ -27,8 +28,8 @@ class ReviewFormTemplatesTest {
 
   @Test
   void each_unanswered_comment_has_its_own_controls() {
-    DocumentPage.CommentLine comment =
-        new DocumentPage.CommentLine(
+    CommentThread.CommentLine comment =
+        new CommentThread.CommentLine(
             7, "Pages 1 & 2", "Unclear", "Ann", false, "Not answered", "yellow", "", "", true);
     DocumentPage page =
         new DocumentPage(
@@ -43,11 +44,12 @@ class ReviewFormTemplatesTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of(new DocumentPage.Circulation("Sent", "", "")),
             List.of(),
-            List.of(),
-            List.of(comment),
-            List.of(),
+            new CommentThread(
+                List.of(new CommentThread.Circulation("Sent", "", "")),
+                List.of(comment),
+                List.of(),
+                List.of()),
             FactCheckSection.NONE);
 
     assertThat(rendered("documents/document.vm", page))
