@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.common.store.progress.TaskRepository;
+import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.domain.pathway.OutsideApproval;
@@ -35,12 +35,8 @@ record ReportsAwaitingReply(RequestContext request, ReviewSummaries summaries) {
             .toList();
     Set<String> steps = signedOff.stream().flatMap(this::replies).collect(Collectors.toSet());
     Map<String, List<Task>> tasks =
-        request
-            .repository(TaskRepository.class)
-            .ofCases(
-                request.partnership(),
-                signedOff.stream().map(ReviewSummary::subject).distinct().toList(),
-                steps);
+        PartnershipTasks.of(request)
+            .atSteps(signedOff.stream().map(ReviewSummary::subject).distinct().toList(), steps);
     List<PaperBlock.Line> lines =
         signedOff.stream()
             .flatMap(
