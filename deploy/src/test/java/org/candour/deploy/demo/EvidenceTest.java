@@ -325,7 +325,7 @@ class EvidenceTest {
   }
 
   @Test
-  void a_file_that_hides_something_goes_in_the_form_that_the_reader_may_have() throws IOException {
+  void a_file_that_hides_something_goes_without_it_whoever_downloads() throws IOException {
     ByteArrayOutputStream word = new ByteArrayOutputStream();
     try (XWPFDocument document = new XWPFDocument()) {
       document.createParagraph().createRun().setText("The audit found no gaps.");
@@ -341,14 +341,16 @@ class EvidenceTest {
     fixture.attach(
         fixture.review("Walter Ingleby", "policies"), 1, "Audit.docx", word.toByteArray());
 
-    assertThat(fixture.download(MANAGER, "policies", Map.of()).files())
-        .containsEntry("Evidence files/001 Audit.docx", word.toByteArray());
-    EvidenceFixture.Download copy = fixture.download(SCRUTINEER, "policies", Map.of());
-    assertThat(copy.files()).containsOnlyKeys("Evidence files/001 Audit.docx (copy).pdf");
-    try (PDDocument pdf = Loader.loadPDF(copy.files().values().iterator().next())) {
-      assertThat(new PDFTextStripper().getText(pdf)).contains("no gaps").doesNotContain("Marigold");
+    for (var reader : List.of(MANAGER, SCRUTINEER)) {
+      EvidenceFixture.Download copy = fixture.download(reader, "policies", Map.of());
+      assertThat(copy.files()).containsOnlyKeys("Evidence files/001 Audit.docx (copy).pdf");
+      try (PDDocument pdf = Loader.loadPDF(copy.files().values().iterator().next())) {
+        assertThat(new PDFTextStripper().getText(pdf))
+            .contains("no gaps")
+            .doesNotContain("Marigold");
+      }
+      assertThat(copy.document()).contains("a copy without the original’s hidden content");
     }
-    assertThat(copy.document()).contains("a copy without the original’s hidden content");
   }
 
   @Test

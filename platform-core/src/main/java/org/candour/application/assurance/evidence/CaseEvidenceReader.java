@@ -172,6 +172,7 @@ final class CaseEvidenceReader {
     return files.stream()
         .filter(file -> file.of().equals(key) && file.state() != FileView.State.ERASED)
         .sorted(Comparator.comparingLong(FileView::sequence))
+        .map(FileView::forOutsider)
         .map(
             file ->
                 EvidenceFile.unchecked(opened.row(), file, restricted.contains(file.sequence())))

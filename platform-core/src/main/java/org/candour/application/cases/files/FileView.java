@@ -73,6 +73,15 @@ public record FileView(
         sequence, file, of, agency, other, hash, by, attached, state, unreadable, hidden, earlier);
   }
 
+  /**
+   * Returns the file as someone outside the partnership gets it: without anything that it hides.
+   */
+  public FileView forOutsider() {
+    FileConcealment covered = new FileConcealment(hidden.kinds(), false, false);
+    return new FileView(
+        sequence, file, of, agency, name, hash, by, attached, state, unreadable, covered, earlier);
+  }
+
   FileView asUnreadable() {
     return new FileView(
         sequence, file, of, agency, name, hash, by, attached, state, true, hidden, earlier);

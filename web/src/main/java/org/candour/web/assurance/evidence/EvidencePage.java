@@ -23,7 +23,7 @@ import org.candour.web.common.form.FormData;
  * @param passed how many files go without a reason
  * @param held the files that go only with a reason
  * @param barred the files that cannot go
- * @param hiding the files that go with hidden content, or as a copy without it
+ * @param hiding the files that go as a copy without their hidden content
  */
 public record EvidencePage(
     Evidence evidence,
@@ -98,9 +98,7 @@ public record EvidencePage(
     }
     return "It has "
         + String.join("; ", hidden.covered().stream().map(HiddenKind::label).toList())
-        + (hidden.givesCopy()
-            ? ". The inspector would get a PDF without that content."
-            : ". The inspector would get the original, with that content.");
+        + ". The inspector would get a PDF without that content.";
   }
 
   private static String quoted(List<String> words) {
