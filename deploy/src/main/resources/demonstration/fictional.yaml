@@ -1,15 +1,23 @@
-# Two invented partnerships, opened from templates in a new demo. People are listed as in people.yaml,
-# with the business manager first.
+# Two invented partnerships, opened from templates in a new demo. People and organisations are listed as in
+# people.yaml, with the business manager first. Wrenfield's earlier cases are in wrenfield.yaml.
 
 - partnership: wrenfield
   name: Wrenfield Safeguarding Partnership (fictional)
   template: children-and-adults
+  address: "Business Unit\n5 Example Lane\nWrenfield"
+  organisations:
+    - { agency: general-practice, name: Millrace Surgery (fictional) }
+    - { name: Lantern Domestic Abuse Support (fictional) }
   people:
     - { id: carys-holloway, name: Carys Holloway, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }
-    - { id: nia-prosser, name: Nia Prosser, agency: council, seats: [safeguarding-partners/local-authority] }
-    - { id: owen-sallis, name: Owen Sallis, agency: care-board, seats: [safeguarding-partners/health] }
-    - { id: petra-lomax, name: Petra Lomax, agency: police-force, seats: [safeguarding-partners/police] }
+    - { id: nia-prosser, name: Nia Prosser, agency: council, seats: [safeguarding-partners/local-authority, community-safety/local-authority, review-panel/local-authority] }
+    - { id: owen-sallis, name: Owen Sallis, agency: care-board, seats: [safeguarding-partners/health, community-safety/health, review-panel/health] }
+    - { id: petra-lomax, name: Petra Lomax, agency: police-force, seats: [safeguarding-partners/police, community-safety/police, review-panel/police] }
+    - { id: dominic-achebe, name: Dominic Achebe, agency: probation-service, seats: [community-safety/probation, review-panel/probation] }
+    - { id: meera-talwar, name: Meera Talwar, agency: org-1 }
+    - { id: bronwen-tate, name: Bronwen Tate, agency: org-2 }
+    - { id: alison-verity, name: Alison Verity }
   cases:
     - what: a referral of today
       lines:
@@ -22,6 +30,7 @@
 - partnership: carrowby
   name: Carrowby Safeguarding Children Partnership (fictional)
   template: children
+  address: "Business Unit\n6 Example Parade\nCarrowby"
   people:
     - { id: tobias-renwick, name: Tobias Renwick, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }

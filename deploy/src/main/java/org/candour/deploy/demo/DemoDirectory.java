@@ -11,9 +11,10 @@ import org.candour.application.people.organisations.OrganisationService;
 
 /** Adds a demo partnership's letterhead and named organisations. */
 record DemoDirectory(LetterheadService letterheads, OrganisationService organisations) {
-  void seed(TenantUser manager) {
+  /** Adds those that a data file lists for the manager's partnership. */
+  void seed(TenantUser manager, String file) {
     for (JsonNode partnership :
-        DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read("people"))) {
+        DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read(file))) {
       addLetterhead(manager, partnership.path("address").asText());
       partnership.path("organisations").forEach(each -> addOrganisation(manager, each));
     }

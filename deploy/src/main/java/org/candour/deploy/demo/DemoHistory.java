@@ -67,8 +67,12 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
     LocalDate since = today.minusYears(1);
     provisioner.appoint(partnership, users.get(0).holds(), since);
     TenantUser manager = new TenantUser(partnership, users.get(0).person());
+    new DemoDirectory(casework.letterhead(), casework.organisations()).seed(manager, "fictional");
     for (DemoUser user : users.subList(1, users.size())) {
-      execute(manager, new PersonCommand.NamePerson(user.person(), user.name()));
+      // A script finds a reviewer by their address. No one else is emailed about the past.
+      Optional<String> address =
+          user.holds().isEmpty() ? Optional.of(user.emailAddress()) : Optional.empty();
+      execute(manager, new PersonCommand.NamePerson(user.person(), user.name(), address));
       user.holds().forEach(role -> execute(manager, role.toCommand(since)));
     }
     DemoPrivacyNotice.seed(casework.privacyNotices(), manager);

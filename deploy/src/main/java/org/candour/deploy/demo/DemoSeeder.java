@@ -178,7 +178,7 @@ public class DemoSeeder {
         execute(
             by,
             new PersonCommand.NamePerson(
-                user.person(), user.name(), Optional.of(user.person().value() + "@example.org")));
+                user.person(), user.name(), Optional.of(user.emailAddress())));
       }
     }
   }
@@ -191,7 +191,7 @@ public class DemoSeeder {
         holders.stream().filter(h -> h.holding().filter(running::contains).isPresent()).toList();
     provisioner.appoint(partnership, first, framework.inForceFrom());
     new DemoDirectory(casework.letterhead(), casework.organisations())
-        .seed(new TenantUser(partnership, first.get(0).person()));
+        .seed(new TenantUser(partnership, first.get(0).person()), "people");
     Set<PersonId> known =
         first.stream().map(InitialAppointment::person).collect(Collectors.toSet());
     for (InitialAppointment holder : holders) {

@@ -51,6 +51,10 @@ record DemoUser(
     return users.map(DemoUser::partnership).distinct().toList();
   }
 
+  String emailAddress() {
+    return person.value() + "@example.org";
+  }
+
   /** Describes the roles that the user will have once their partnership is seeded. */
   List<String> capacities(Framework framework) {
     if (!listedAs.isEmpty()) {

@@ -57,6 +57,7 @@ class DemoAnyDayTest {
       assertThat(new DemoInquorateMeeting(casework, seeder).find()).isPresent();
       assertOverviewHasFigures(casework);
       assertLastYearsReportHasFigures(casework);
+      DemoDeathReviewTest.assertUnderWay(casework);
     }
   }
 

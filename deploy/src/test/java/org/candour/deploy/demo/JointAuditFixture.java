@@ -97,9 +97,10 @@ public record JointAuditFixture(DemoFixture demo) {
     List<DemoUser> users =
         DemoUser.fictional().stream().filter(user -> user.partnership().equals(WRENFIELD)).toList();
     demo.provisioner.appoint(partnership, users.get(0).holds(), since);
-    for (DemoUser user : users.subList(1, users.size())) {
+    // The scrutineer and the three partners, each without their roles in adults' reviews.
+    for (DemoUser user : users.subList(1, 5)) {
       demo.onPeople(manager(id), new PersonCommand.NamePerson(user.person(), user.name()));
-      user.holds().forEach(role -> demo.onPeople(manager(id), role.toCommand(since)));
+      demo.onPeople(manager(id), user.holds().get(0).toCommand(since));
     }
     children.forEach(child -> decide(id, child));
   }

@@ -214,8 +214,10 @@ class ReviewPanelTest {
     done(request(GRACE, false));
     assertThat(opensCase()).as("before the request is decided").isFalse();
     assertThat(isExpected(PANEL, first)).isFalse();
+    assertThat(meetingsTab().text()).doesNotContain("Petra Wynne");
     grant(20);
 
+    assertThat(meetingsTab().text()).contains("Petra Wynne is a specialist on the panel");
     assertThat(calendar()).containsExactly("INVITED " + first);
     assertThat(isExpected(PANEL, second)).as("after their access ends").isFalse();
     assertThat(isExpected("review-group", otherGroup)).isFalse();
@@ -254,6 +256,7 @@ class ReviewPanelTest {
 
     demo.waitDays(20);
     assertThat(opensCase()).as("between the two meetings").isFalse();
+    assertThat(meetingsTab().text()).doesNotContain("Petra Wynne");
     assertThat(isExpected(PANEL, first)).as("the record of the earlier meeting").isTrue();
     done(request(GRACE, false));
     grant(60);

@@ -7,8 +7,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.packs.PackStatus;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ReviewPanels;
+import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;
 import org.candour.web.cases.MeetingUrls;
@@ -18,10 +21,15 @@ import org.candour.web.cases.MeetingUrls;
  *
  * @param bookings the decisions for which the user may book a meeting
  * @param meetings the meetings that have the case on their agenda, the latest first
+ * @param specialists the names of the panel's guests today; empty unless the user manages cases
  * @param specialistUrl where the user adds a guest to the case's panel; empty if they cannot
  */
 public record CaseMeetingsPage(
-    CaseHeader head, List<MeetingBooking> bookings, List<Meeting> meetings, String specialistUrl) {
+    CaseHeader head,
+    List<MeetingBooking> bookings,
+    List<Meeting> meetings,
+    List<String> specialists,
+    String specialistUrl) {
   /** A meeting, with the state of its papers while it is still to come. */
   public record Meeting(
       String body, String when, String href, String packUrl, boolean over, PapersPanel papers) {}
@@ -45,9 +53,19 @@ public record CaseMeetingsPage(
                     .reversed())
             .map(link -> meeting(view, link, packs.apply(link)))
             .toList(),
+        view.caller().canManageCases() ? specialistsOf(view) : List.of(),
         view.caller().canManageCases() && !ReviewPanels.ableToMeet(view.assessment()).isEmpty()
             ? CaseHeader.url(view) + "/access#specialist"
             : "");
+  }
+
+  private static List<String> specialistsOf(CaseView view) {
+    return AccessRecord.of(Journal.of(view.history()))
+        .panelGuestsOn(LondonTime.dayOf(view.assessment().about()))
+        .stream()
+        .map(person -> PersonNames.nameOf(view.names(), person, "A former user"))
+        .sorted()
+        .toList();
   }
 
   private static Meeting meeting(CaseView view, CaseView.MeetingLink link, PackStatus pack) {
