@@ -48,7 +48,18 @@ class ProgressRepositoryTest {
       List.of(
           task("return", "agency:police", Kind.RETURN, Optional.of(NOW)),
           task("send", "post:manager", Kind.DO, Optional.of(NOW)),
-          task("endorse", "post:manager", Kind.APPROVE, Optional.empty()));
+          task("endorse", "post:manager", Kind.APPROVE, Optional.empty()),
+          new Task(
+              "review-1",
+              "draft",
+              Kind.DO,
+              new TaskOwner("post:manager", "an owner"),
+              "A task with a target",
+              new Task.Timing(
+                  DAY,
+                  Optional.empty(),
+                  Optional.of(new Task.Due(NOW.plusSeconds(60), true, Task.Due.SET_BY_UNIT))),
+              Task.Rank.FIRST));
 
   private static ReviewProgressRow review(String id, Instant urgentAt) {
     ClockSnapshot clock =

@@ -63,6 +63,7 @@ public record ErasureTargets(Sql sql) {
           Map.entry("review_case", "its listing holds ids, codes and dates"),
           Map.entry("board_figures", "counts, case ids and names from the framework"),
           Map.entry("case_summary", "dates, ids and names from the framework"),
+          Map.entry("review_progress", "dates, ids and names from the framework"),
           Map.entry("past_review", "removed whole, by itself or with the case that continues it"),
           Map.entry("past_item", "removed singly, or with its past review"),
           Map.entry("journal_entry", "a commitment stands in place of each personal value"),
