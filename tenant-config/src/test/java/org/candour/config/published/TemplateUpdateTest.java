@@ -214,9 +214,10 @@ class TemplateUpdateTest {
 
     assertThat(at(update, ASKS + ".care-needs.rule").text()).isEqualTo("NA-A-03");
     assertThat(at(update, ASKS).keys()).contains("working-together");
+    // The rename and the NHS number both change the referral's list of facts.
     assertThat(update.conflicts())
         .extracting(PolicyTextService.MergeConflict::path)
-        .containsExactly(ASKS + ".care-needs");
+        .containsExactly("reviews.adult-review.referral.facts", ASKS + ".care-needs");
   }
 
   @Test
@@ -231,9 +232,10 @@ class TemplateUpdateTest {
                 first.text().text().replace("care-needs", "support"), first.text().examples()));
 
     assertThat(at(update, ASKS).keys()).contains("working-together").doesNotContain("care-needs");
+    // The rename and the NHS number both change the referral's list of facts.
     assertThat(update.conflicts())
         .extracting(PolicyTextService.MergeConflict::path)
-        .containsExactly(ASKS + ".care-needs");
+        .containsExactly("reviews.adult-review.referral.facts", ASKS + ".care-needs");
   }
 
   @Test
