@@ -99,7 +99,7 @@ record ReviewChapter(
             .toList();
     if (!responses.isEmpty()) {
       addLine(passages, "Led to", Sentence.capitalise(Sentence.and(responses)));
-    } else if (!finding.goodPractice() && !review.summary().imported()) {
+    } else if (!review.summary().imported() && !finding.goodPractice()) {
       // An imported finding cannot have links, so their absence says nothing.
       addLine(passages, "Led to", "No recommendation or action is linked to this finding");
     }
