@@ -61,9 +61,9 @@ public record SkippedWork(ReviewStatus review, Journal journal, Meanings meaning
         .map(Value::displayText);
   }
 
-  /** A decision that is made again answers for what the earlier one closed. */
+  /** What an earlier decision closed is not skipped again, unless it has been reopened. */
   private boolean isSkipped(StepStatus status) {
-    boolean undone = !status.isDone() || status.overtaken() || status.skip().isPresent();
+    boolean undone = !status.isDone() && status.skip().isEmpty();
     return undone
         && status.step() instanceof Step.Obligation duty
         && duty.completion().meetingTask().isEmpty()

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.OutsideApproval;
@@ -448,17 +449,44 @@ public final class StepReader {
   }
 
   private Optional<StepStatus.Skip> skipOf(Step step) {
-    return overtakingDecision(step)
-        .flatMap(StepStatus::sequence)
-        .flatMap(index.journal()::find)
+    return overtakingDecision(step).stream()
+        .flatMap(this::sinceLastSentBack)
         .filter(
             known ->
                 known.event() instanceof DecisionEvent made && made.skipped().contains(step.id()))
+        .reduce((earlier, later) -> later)
         .map(
             known ->
                 new StepStatus.Skip(
                     known.sequence(),
                     known.event().answers().containsKey(SkipReason.keyOf(step.id()))));
+  }
+
+  /** Returns each time that a decision was made with no work reopened since, oldest first. */
+  private Stream<KnownEntry> sinceLastSentBack(StepStatus decision) {
+    String id = decision.step().id();
+    long latest = decision.sequence().orElse(0L);
+    return Stream.concat(
+        review.of(id).stream()
+            .filter(known -> known.sequence() < latest && !isSentBack(id, known.sequence())),
+        decision.sequence().flatMap(index.journal()::find).stream());
+  }
+
+  private boolean isSentBack(String decision, long after) {
+    return index
+        .journal()
+        .active()
+        .anyMatch(
+            known ->
+                known.sequence() > after
+                    && known.event() instanceof DecisionEvent.EndorsementGiven given
+                    && given.review().equals(review.id())
+                    && type.step(given.step()).orElse(null) instanceof Step.Endorsement check
+                    && check.of().equals(decision)
+                    && check
+                        .outcome(given.outcome())
+                        .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
+                        .isPresent());
   }
 
   /** Booking a meeting, or sending its papers, has no purpose once its decision is made. */
