@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
@@ -97,15 +98,13 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
     Optional<DocumentVersion> issued = report().flatMap(documents::issued);
     List<OutsideApproval> toAmend = approvalsOnceAmended();
-    for (OutsideApproval approval : toAmend) {
-      if (issued.filter(version -> isAmended(version, approval, documents)).isEmpty()) {
-        holds.add(
-            hold(
-                "Attach the amended report and have it signed off, or say why there is no need",
-                "“"
-                    + approval.reply().name()
-                    + "” asks for changes, and no newer version has been signed off."));
-      }
+    for (OutsideApproval approval : awaitingAmendment(toAmend, documents)) {
+      holds.add(
+          hold(
+              "Attach the amended report and have it signed off, or say why there is no need",
+              "“"
+                  + approval.reply().name()
+                  + "” asks for changes, and no newer version has been signed off."));
     }
     for (StepStatus other : review.steps()) {
       if (issued.isPresent()
@@ -117,6 +116,27 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
       }
     }
     return holds;
+  }
+
+  /** Returns the report, if an outside body asked for changes that have not been signed off. */
+  public Optional<ReviewDocument> reportToAmend(List<JournalEntry> journal) {
+    return report()
+        .filter(
+            any ->
+                !awaitingAmendment(approvalsOnceAmended(), ReviewDocuments.of(review, journal))
+                    .isEmpty());
+  }
+
+  private List<OutsideApproval> awaitingAmendment(
+      List<OutsideApproval> approvals, ReviewDocuments documents) {
+    return approvals.stream()
+        .filter(
+            approval ->
+                report()
+                    .flatMap(documents::issued)
+                    .filter(version -> isAmended(version, approval, documents))
+                    .isEmpty())
+        .toList();
   }
 
   /** Returns the approvals that let the report be published only once it has been amended. */
@@ -149,9 +169,17 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     return !step.isDone()
         && other.met().isPresent()
         && followsReport(other)
-        && comesFirst(other)
+        && (comesFirst(other) || !reportsLaterDecision(other))
         && other.step() instanceof Step.Obligation duty
         && duty.recipients().stream().anyMatch(Owner.Outside.class::isInstance);
+  }
+
+  /** Whether a notice follows a decision after the sign-off, and so tells of that decision. */
+  private boolean reportsLaterDecision(StepStatus notice) {
+    return review.steps().stream()
+        .filter(other -> other.step() instanceof Step.Decision && !other.step().signsOffDocument())
+        .filter(this::followsReport)
+        .anyMatch(other -> review.type().precedes(other.step().id(), notice.step().id()));
   }
 
   private Optional<Item> unansweredComments(CaseFile caseFile) {

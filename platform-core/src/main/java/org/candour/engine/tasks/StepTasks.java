@@ -26,6 +26,7 @@ import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.MemberResponses;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
@@ -262,6 +263,14 @@ record StepTasks(
               "Complete the action plan for " + owner.name()));
     }
     Optional<Task.Due> due = new OpeningDeadlines(caseFile, assessment, review).of(status);
+    if (new PublicationChecklist(review, status, LondonTime.dayOf(assessment.about()))
+        .reportToAmend(caseFile.journal())
+        .isPresent()) {
+      return List.of(
+          factory
+              .task(kind(status, owner), owner, "Have the report amended and signed off again")
+              .dueBy(due));
+    }
     return List.of(
         factory.task(kind(status, owner), owner, name(status)).dueBy(due).notBefore(from(status)));
   }

@@ -30,10 +30,13 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SkippedWork;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
+import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,28 @@ class OutsideApprovalTest {
               .map(PublicationChecklist.Item::name)
               .filter(name -> !name.startsWith("Contact the subject"))
               .toList();
+    }
+
+    /** Returns what each decision at the sign-off skipped, oldest first. */
+    List<List<String>> skipped() {
+      return played
+          .caseFile()
+          .journal()
+          .active(DecisionEvent.DecisionMade.class)
+          .filter(made -> made.step().equals(signOff()))
+          .map(DecisionEvent.DecisionMade::skipped)
+          .toList();
+    }
+
+    List<String> skips() {
+      return played.status().steps().stream()
+          .flatMap(step -> step.skip().map(skip -> step.step().id() + " " + skip).stream())
+          .toList();
+    }
+
+    List<String> tasksAt(String step) {
+      return new CaseTasks(played.caseFile(), assessment())
+          .all().stream().filter(task -> task.step().equals(step)).map(Task::name).toList();
     }
 
     LocalDate today() {
@@ -279,6 +304,77 @@ class OutsideApprovalTest {
 
     assertThat(sent.state(REPLY)).isEqualTo(StepStatus.State.MET);
     assertThat(sent.holds()).singleElement().asString().startsWith("Share version");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"publish", "amend", "resubmit"})
+  void does_not_skip_again_what_the_first_sign_off_closed(String reply) {
+    Sent sent = Sent.under("frameworks/mk-together");
+    List<String> skips = sent.skips();
+    assertThat(sent.skipped().get(0)).isNotEmpty();
+    sent.take(REPLY, reply);
+
+    sent.attach(REPORT);
+    if (reply.equals("resubmit")) {
+      sent.take("draft-report", "");
+    }
+    assertThat(
+            new SkippedWork(
+                    sent.played.status(),
+                    sent.played.caseFile().journal(),
+                    sent.assessment().facts().meanings())
+                .by(sent.signOff()))
+        .isEmpty();
+    sent.take(sent.signOff(), "signed-off");
+
+    assertThat(sent.skipped()).hasSize(2).endsWith(List.of());
+    assertThat(sent.skips()).isNotEmpty().isEqualTo(skips);
+  }
+
+  @Test
+  void skips_again_the_work_that_its_own_signers_reopened() {
+    Sent sent = Sent.under("frameworks/mk-together");
+    sent.take(REPLY, "publish");
+    sent.attach(REPORT);
+    sent.take(sent.signOff(), "sent-back");
+    sent.take("draft-report", "");
+    sent.take(sent.signOff(), "signed-off");
+
+    assertThat(sent.skipped().get(2)).isNotEmpty().isEqualTo(sent.skipped().get(0));
+  }
+
+  @ParameterizedTest
+  @MethodSource("withDeathReviews")
+  void asks_the_unit_for_the_amendment_until_it_is_signed_off(String policy) {
+    Sent sent = Sent.under(policy);
+    sent.take(REPLY, "amend");
+    assertThat(sent.tasksAt("publication"))
+        .containsExactly("Have the report amended and signed off again");
+    assertThat(sent.state("publication")).isEqualTo(StepStatus.State.OPEN);
+
+    sent.attach(REPORT);
+    assertThat(sent.tasksAt("publication")).singleElement().asString().contains("amended");
+    sent.take(sent.signOff(), "signed-off");
+
+    assertThat(sent.tasksAt("publication")).singleElement().asString().startsWith("Publish the");
+  }
+
+  @ParameterizedTest
+  @MethodSource("withDeathReviews")
+  void asks_for_the_amended_version_to_be_shared_with_another_body_that_had_the_first(
+      String policy) {
+    Sent sent = Sent.under(policy);
+    sent.take(REPLY, "amend");
+    Sent toldLater = new Sent(sent.framework, sent.type, sent.played.copy());
+    sent.take("commissioner-told", "");
+    for (Sent each : List.of(sent, toldLater)) {
+      each.attach(REPORT);
+      each.take(each.signOff(), "signed-off");
+    }
+    toldLater.take("commissioner-told", "");
+
+    assertThat(sent.holds()).containsExactly("Share version 2, and say so when you publish");
+    assertThat(toldLater.holds()).isEmpty();
   }
 
   @Test

@@ -7,10 +7,13 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
@@ -112,6 +115,15 @@ public record TaskLinks(CaseView view) {
       return form(task, "notices");
     }
     StepStatus status = status(task);
+    Optional<ReviewDocument> toAmend =
+        new PublicationChecklist(
+                view.assessment().review(task.review()).orElseThrow(),
+                status,
+                LondonTime.dayOf(view.assessment().about()))
+            .reportToAmend(view.history());
+    if (toAmend.isPresent()) {
+      return ReviewUrls.document(base, task.review(), toAmend.get().id());
+    }
     if (status.step().opens().isPresent()) {
       return base + Urls.of("reviews", "open", status.step().opens().get());
     }
