@@ -3,15 +3,21 @@ package org.candour.deploy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.work.waiting.WaitingList;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
+import org.candour.web.cases.TaskLinks;
 import org.candour.web.work.waiting.WaitingRow;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -60,8 +66,12 @@ class OutsideReplyTest {
               who: inspectorate
               after: [sent]
               rule: NS-G-01
-              outcomes: { publish: { name: Publish, then: goes on } }
+              outcomes:
+                publish: { name: Publish, then: goes on }
+                amend: { name: Amend, then: goes on, needs a new version: yes }
+                resubmit: { name: Resubmit, then: goes back, reopens: [draft], the rest stands: yes }
               silence means: waits
+            family: { duty: Tell the family, who: manager, after: [{ reply: amend }], rule: NS-G-01, for each: family member }
             published: { duty: Report published, who: manager, after: [reply], rule: NS-G-01, publishes: { as: review, document: paper } }
       """;
 
@@ -76,6 +86,75 @@ class OutsideReplyTest {
         .paper(world.manager(), Optional.empty(), false)
         .orElseThrow()
         .toString();
+  }
+
+  private static String overview(World world) {
+    return world.casework().boardOverview().today(world.manager()).orElseThrow().paper().toString();
+  }
+
+  private static void playUntilSent(World world, Simulation simulation, String reference) {
+    while (CaseState.read(world, reference).current().stream()
+        .noneMatch(task -> task.step().equals("reply"))) {
+      assertThat(simulation.isPlaying()).isTrue();
+      simulation.playOneAct();
+    }
+  }
+
+  private static CaseView reply(World world, String reference, String outcome) {
+    return world.execute(
+        world.manager(),
+        reference,
+        new DecisionCommand.Endorse("review-1", "reply", outcome, Map.of()));
+  }
+
+  @Test
+  void is_reported_as_sent_back_while_it_is_rewritten_and_once_it_is_sent_again() throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      World world = World.open(installation, ByteString.utf8(POLICY), 1);
+      Simulation simulation = new Simulation(world, Observer.NONE);
+      String reference = simulation.refer(world.reviewTypes().get(0), Plot.Depth.DEEP);
+      playUntilSent(world, simulation, reference);
+      world.clock().advance(Duration.ofDays(100));
+      assertThat(List.of(paper(world), overview(world)))
+          .noneMatch(text -> text.contains("resubmit"));
+
+      reply(world, reference, "resubmit");
+      String asked =
+          "Inspectorate of Reviews asked on %s for the report to be resubmitted."
+              .formatted(Sentence.day(LondonTime.dayOf(world.casework().now())));
+      assertThat(paper(world)).contains(asked + " It has not been sent again.");
+      world.clock().advance(Duration.ofDays(100));
+      assertThat(overview(world)).contains(asked + " It has not been sent again.");
+
+      playUntilSent(world, simulation, reference);
+      assertThat(paper(world)).contains("No reply is recorded. The " + asked);
+      world.clock().advance(Duration.ofDays(100));
+      assertThat(overview(world)).contains(asked + " It was sent again on ");
+    }
+  }
+
+  @Test
+  void leads_to_the_report_that_must_be_amended_and_tells_the_board_of_a_pause() throws Exception {
+    try (InstallationFixture installation = InstallationFixture.create()) {
+      World world = World.open(installation, ByteString.utf8(POLICY), 1);
+      Simulation simulation = new Simulation(world, Observer.NONE);
+      String reference = simulation.refer(world.reviewTypes().get(0), Plot.Depth.DEEP);
+      playUntilSent(world, simulation, reference);
+      CaseView view = reply(world, reference, "amend");
+      LocalDate today = LondonTime.dayOf(world.casework().now());
+      world.execute(
+          world.manager(),
+          reference,
+          new ContactCommand.PauseContact("The police", Optional.empty(), today.plusDays(200)));
+      world.clock().advance(Duration.ofDays(100));
+
+      assertThat(List.of(paper(world), overview(world)))
+          .allMatch(text -> text.contains("“Tell the family” is paused, because the family must"));
+      assertThat(new TaskLinks(view).url("review-1", "published")).endsWith("/documents/paper");
+
+      world.execute(world.manager(), reference, new ContactCommand.ResumeContact());
+      assertThat(overview(world)).contains("Tell the family").doesNotContain("paused");
+    }
   }
 
   @Test
@@ -127,10 +206,7 @@ class OutsideReplyTest {
           options -> world.casework().waiting().execute(world.manager(), call, options));
       assertThat(waiting(world).page().rows().get(0).chase()).isPresent();
 
-      world.execute(
-          world.manager(),
-          reference,
-          new DecisionCommand.Endorse("review-1", "reply", "publish", Map.of()));
+      reply(world, reference, "publish");
       assertThat(waiting(world).total()).isZero();
       assertThat(paper(world)).doesNotContain("outside body");
     }

@@ -3,6 +3,8 @@ package org.candour.application.reporting.board;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.tasks.PartnershipTasks;
 import org.candour.application.reporting.late.LateItem;
@@ -43,9 +45,19 @@ record LateProgress(
                     review,
                     summaries.canSee(review),
                     ready(review),
-                    summaries.day()))
+                    summaries.day(),
+                    Resubmissions.of(review, request, summaries),
+                    pausedSteps(review)))
         .map(words -> words.withoutUnreached(item))
         .map(words -> item.path().isPresent() ? words : words.onlyListedIn(item));
+  }
+
+  private Set<String> pausedSteps(ReviewSummary review) {
+    return tasks.getOrDefault(review.subject(), List.of()).stream()
+        .filter(task -> task.isPaused() && task.concerns(review.review()))
+        .filter(task -> summaries.canOpen(review))
+        .map(Task::step)
+        .collect(Collectors.toSet());
   }
 
   private List<Task> ready(ReviewSummary review) {

@@ -193,6 +193,7 @@ record LateSentences(
         position,
         Stream.of(
                 Stream.of(details),
+                progress.map(words -> words.paused(item)).stream(),
                 passedTarget(),
                 progress.map(ReviewProgressWords::unpublished).stream(),
                 missedNationalDuties(),

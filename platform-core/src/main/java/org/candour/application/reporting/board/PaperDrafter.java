@@ -237,7 +237,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                   listed, progress, (item, task) -> isAsked(decisions, item, task), this::sources)
               .lateWork());
       if (group.isEmpty() && !blind) {
-        new ReportsAwaitingReply(request, summaries).block().ifPresent(blocks::add);
+        blocks.addAll(new ReportsAwaitingReply(request, summaries).blocks());
       }
     }
     if (!requests.isEmpty()) {

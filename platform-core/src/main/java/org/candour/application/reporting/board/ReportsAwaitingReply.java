@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,14 +19,14 @@ import org.candour.engine.tasks.Task;
 
 /**
  * Tells a board how long each report has been with an outside body. That is not late work, so it is
- * listed from the day of sending, and counted in no figure.
+ * listed from the day of sending, and counted in no figure. So is a report that was sent back.
  */
 record ReportsAwaitingReply(RequestContext request, ReviewSummaries summaries) {
 
   private record Wait(ReviewSummary review, Task task) {}
 
-  /** Returns the longest wait first. It leaves out any case that the reader cannot open. */
-  Optional<PaperBlock> block() {
+  /** Each list has the longest wait first, and leaves out any case that the reader cannot open. */
+  List<PaperBlock> blocks() {
     List<ReviewSummary> signedOff =
         summaries.reviews().stream()
             .filter(row -> !row.imported() && row.isRunning() && row.signedOff().isPresent())
@@ -50,10 +49,39 @@ record ReportsAwaitingReply(RequestContext request, ReviewSummaries summaries) {
                     .thenComparing(wait -> wait.review().reference()))
             .map(this::line)
             .toList();
-    return Optional.of(
+    return Stream.of(
             new PaperBlock(
-                PaperBlock.Kind.SUMMARY, "Reports that are with an outside body", lines, ""))
-        .filter(block -> !lines.isEmpty());
+                PaperBlock.Kind.SUMMARY, "Reports that are with an outside body", lines, ""),
+            new PaperBlock(
+                PaperBlock.Kind.SUMMARY,
+                "Reports that an outside body has sent back",
+                sentBack(signedOff),
+                ""))
+        .filter(block -> !block.lines().isEmpty())
+        .toList();
+  }
+
+  private List<PaperBlock.Line> sentBack(List<ReviewSummary> reviews) {
+    record SentBack(ReviewSummary review, Resubmissions rounds) {}
+    return reviews.stream()
+        .flatMap(
+            review ->
+                Resubmissions.of(review, request, summaries)
+                    .filter(rounds -> rounds.sentAgain().isEmpty())
+                    .map(rounds -> new SentBack(review, rounds))
+                    .stream())
+        .sorted(Comparator.comparing((SentBack back) -> back.rounds().lastAsked()))
+        .map(
+            back ->
+                new SummaryLine(
+                        back.review().reference(),
+                        "Sent back " + LateBlocks.shortDate(back.rounds().lastAsked()),
+                        "The report",
+                        "must be resubmitted.",
+                        back.rounds().requests() + " " + back.rounds().position(),
+                        false)
+                    .quoting(List.of(new CountedRow(back.review(), summaries.day()))))
+        .toList();
   }
 
   /** Returns the ids of the steps that record such a reply, in any version of the policy. */
@@ -76,7 +104,10 @@ record ReportsAwaitingReply(RequestContext request, ReviewSummaries summaries) {
             "Sent " + LateBlocks.shortDate(sent),
             "The report",
             "has been with " + body.inSentence(request.framework()) + " " + time + ".",
-            "No reply is recorded.",
+            "No reply is recorded."
+                + Resubmissions.of(wait.review(), request, summaries)
+                    .map(rounds -> " " + rounds.requests())
+                    .orElse(""),
             false)
         .quoting(List.of(new CountedRow(wait.review(), summaries.day())));
   }

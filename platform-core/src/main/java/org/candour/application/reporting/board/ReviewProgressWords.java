@@ -34,13 +34,26 @@ import org.candour.engine.tasks.Task;
  *
  * @param showsDates whether the reader may know its dates and outcome
  * @param tasks those of its tasks that can be done now, and that the reader may know of
+ * @param pausedSteps the steps of its paused contact with the family, if the reader can open it
  */
 record ReviewProgressWords(
     Framework framework,
     ReviewSummary review,
     boolean showsDates,
     List<Task> tasks,
-    LocalDate day) {
+    LocalDate day,
+    Optional<Resubmissions> resubmissions,
+    Set<String> pausedSteps) {
+
+  /** Creates the words for a review with no pause or resubmission that the reader may know of. */
+  ReviewProgressWords(
+      Framework framework,
+      ReviewSummary review,
+      boolean showsDates,
+      List<Task> tasks,
+      LocalDate day) {
+    this(framework, review, showsDates, tasks, day, Optional.empty(), Set.of());
+  }
 
   /** Such as "4 months". Empty if it has its decision, or is not one that makes a decision. */
   Optional<String> timeUndecided() {
@@ -52,8 +65,26 @@ record ReviewProgressWords(
         .map(type -> SummaryLine.time(review.referred(), day));
   }
 
-  /** Says that its report is signed off but unpublished. Empty if it is not. */
+  /** Names the late work that is paused, for which its owner is not to blame. May be empty. */
+  String paused(LateItem item) {
+    List<String> names =
+        item.tasks().stream()
+            .filter(late -> pausedSteps.contains(late.step()))
+            .map(late -> "“" + late.name() + "”")
+            .distinct()
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : Sentence.and(names)
+            + Plural.choose(names.size(), " is", " are")
+            + " paused, because the family must not be approached.";
+  }
+
+  /** Says that its report was sent back, or is signed off but unpublished. Empty if neither. */
   String unpublished() {
+    if (resubmissions.isPresent()) {
+      return resubmissions.get().requests() + " " + resubmissions.get().position();
+    }
     return review
         .signedOff()
         .filter(any -> showsDates && new FullReviews(framework).awaitsPublication(review))
@@ -74,7 +105,8 @@ record ReviewProgressWords(
     return Stream.concat(
             Stream.of(
                 timeUndecided().map(time -> "No recorded decision after " + time + ".").orElse(""),
-                unpublished()),
+                unpublished(),
+                paused(item)),
             heldUp.entrySet().stream().map(held -> holdUp(held.getValue(), held.getKey(), rows)))
         .filter(text -> !text.isEmpty())
         .collect(Collectors.joining(" "));
@@ -297,7 +329,13 @@ record ReviewProgressWords(
             task.kind() == Task.Kind.RETURN
                 && late.contains(OwingParty.addContactFor(owner(task).nameIn(framework)));
     return new ReviewProgressWords(
-        framework, review, showsDates, tasks.stream().filter(unreached.negate()).toList(), day);
+        framework,
+        review,
+        showsDates,
+        tasks.stream().filter(unreached.negate()).toList(),
+        day,
+        resubmissions,
+        pausedSteps);
   }
 
   private Optional<LateItem.Line> listed(Task task, LateItem item) {

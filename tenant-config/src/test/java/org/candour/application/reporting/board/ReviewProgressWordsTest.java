@@ -77,6 +77,25 @@ class ReviewProgressWordsTest {
     assertThat(words.onlyListedIn(item).mainPoint(item, item.tasks())).isEmpty();
   }
 
+  @Test
+  void a_pause_and_a_resubmission_are_told_only_to_a_reader_who_can_open_the_case() {
+    LateItem item = item(overdue("family", "Tell the family", false), overdue("a", "File", false));
+    Resubmissions twice =
+        new Resubmissions("the Home Office", List.of(DAY.minusMonths(2), DAY), Optional.empty());
+    ReviewSummary review = signedOff(Optional.empty(), true).review();
+    ReviewProgressWords words =
+        new ReviewProgressWords(
+            POLICY, review, true, List.of(), DAY, Optional.of(twice), Set.of("family"));
+
+    assertThat(words.mainPoint(item, item.tasks()))
+        .isEqualTo(
+            "The Home Office asked on 1 July 2026 and 1 September 2026 for the report to be"
+                + " resubmitted. It has not been sent again. “Tell the family” is paused, because"
+                + " the family must not be approached.");
+    assertThat(words.onlyListedIn(item).mainPoint(item, item.tasks()))
+        .doesNotContain("resubmitted", "paused");
+  }
+
   private static ReviewProgressWords with(Task task) {
     return new ReviewProgressWords(POLICY, signedOff(MAY, true).review(), true, List.of(task), DAY);
   }
