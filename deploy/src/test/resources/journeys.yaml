@@ -25,7 +25,7 @@ answers:
   due|deadline|by when|reply by: 28
   ^Attendance: In the room
   ^Declared none|^I have told: all
-  ^(Their e|E)mail address: an outsider
+  ^(Their e|Your work e|E)mail address: an outsider
   ^Abuse or neglect: Known
   ^Where it happened: In .*
   normally lives: "Yes"

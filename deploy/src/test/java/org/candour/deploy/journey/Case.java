@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.simulation.SimulatedPartnership;
 import org.candour.deploy.simulation.SimulatedPartnership.Turn;
@@ -33,6 +34,12 @@ final class Case {
   private Optional<Visit> visit = Optional.empty();
   private String firstToReply = "";
   private boolean hasMet;
+
+  /** The visitor who has referred the case, until they join the partnership. */
+  private Optional<String> referrer = Optional.empty();
+
+  /** Whoever has just accepted an invitation, and has yet to do anything. */
+  private String newcomer = "";
 
   /**
    * @param optional present if its people try the optional controls
@@ -61,7 +68,9 @@ final class Case {
     Visit unit;
     if (topic.isPresent()) {
       effort.task("a visitor", "Refer a case");
-      Visit visitor = arrive(new Browser(), publicForm);
+      referrer = Optional.of(partnership().stranger());
+      String address = SimulatedPartnership.emailAddress(referrer.get());
+      Visit visitor = arrive(new Browser(), publicForm, () -> address);
       choice.make(visitor, topic.get());
       visitor.work(
           "", new HashSet<>(), page -> !page.shown(".govuk-panel--confirmation").isEmpty());
@@ -80,7 +89,17 @@ final class Case {
 
   /** Returns the tasks of this urgency that can be done now. */
   List<Turn> ready(Urgency urgency) {
-    return turns().stream().filter(turn -> turn.urgency() == urgency).toList();
+    List<Turn> turns = turns();
+    // A request to the referring organisation invites the referrer, who cannot reply until they
+    // join.
+    if (referrer.isPresent()
+        && turns.stream().anyMatch(turn -> turn.fromAnAgency() && turn.owners().isEmpty())) {
+      newcomer = referrer.get();
+      setting.acceptInvitation(story.policy(), newcomer);
+      referrer = Optional.empty();
+      turns = turns();
+    }
+    return turns.stream().filter(turn -> turn.urgency() == urgency).toList();
   }
 
   /** A notice is given once its emails have gone. */
@@ -169,10 +188,14 @@ final class Case {
     }
   }
 
-  /** An agency starts from the link in its request. */
+  /** An agency starts from the link in its request. An invitation's link leads on to the case. */
   private URI startingPoint(String owner, Turn turn) {
     if (!turn.fromAnAgency()) {
       return setting.home();
+    }
+    if (owner.equals(newcomer)) {
+      newcomer = "";
+      return setting.home().resolve("/p/" + partnership().id() + "/cases/" + reference());
     }
     setting.deliverMail(story.policy());
     return setting.emailedLink(owner, reference()).orElse(setting.home());
@@ -180,14 +203,13 @@ final class Case {
 
   private Visit signIn(String next, URI at) {
     person = next;
-    visit = Optional.of(arrive(new Browser().withSession(partnership().signIn(next)), at));
+    Browser browser = new Browser().withSession(partnership().signIn(next));
+    visit = Optional.of(arrive(browser, at, () -> partnership().outsider()));
     return visit.get();
   }
 
-  private Visit arrive(Browser browser, URI at) {
-    FormFiller filler =
-        new FormFiller(
-            story, setting.clock(), () -> partnership().outsider(), optional.isPresent());
+  private Visit arrive(Browser browser, URI at, Supplier<String> outsider) {
+    FormFiller filler = new FormFiller(story, setting.clock(), outsider, optional.isPresent());
     return new Visit(browser, at, filler, effort, optional);
   }
 

@@ -21,9 +21,9 @@ import org.candour.deploy.simulation.SimulatedPartnership.Urgency;
  * is. They start at Home, an emailed link or the public form, answer questions by their labels, and
  * press the green button.
  *
- * <p>The test does three things behind the pages. It signs people in, sends waiting emails at once,
- * and brings a booked meeting forward. When only later tasks are left, the whole suite starts its
- * demo again with the clock moved on.
+ * <p>The test does three things behind the pages. It signs people in, which accepts an emailed
+ * invitation, sends waiting emails at once, and brings a booked meeting forward. When only later
+ * tasks are left, the whole suite starts its demo again with the clock moved on.
  *
  * <p>Two journeys play reviews that {@code BuiltPolicy} makes from blank, with the builder's forms.
  * One is deferred and has its draft sent back. The other starts another type of review.

@@ -130,6 +130,17 @@ final class Setting implements AutoCloseable {
         reference);
   }
 
+  /** Accepts the invitation in the newest email to this person. */
+  void acceptInvitation(String policy, String person) {
+    String address = SimulatedPartnership.emailAddress(person);
+    deliverMail(policy);
+    String path =
+        Inbox.link(List.of(mailServer.getReceivedMessages()), address, "/join/")
+            .orElseThrow(() -> new AssertionError("No invitation has reached " + address))
+            .getPath();
+    partnership(policy).acceptInvitation(person, path.substring(path.lastIndexOf('/') + 1));
+  }
+
   @Override
   public void close() {
     store.close();

@@ -39,6 +39,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PersonEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.Nomination;
 
 /** The people of a partnership: one for each post and seat, and a contact in each agency. */
@@ -241,6 +242,17 @@ final class Cast {
     return person;
   }
 
+  /** Returns a new person, who is not in the partnership or its cast. */
+  PersonId stranger() {
+    return next("stranger");
+  }
+
+  /** Adds a stranger to the cast, in the role that their invitation has given them. */
+  void admit(PersonId stranger) {
+    Appointment given = appointmentsOf(stranger).findFirst().orElseThrow().appointment();
+    roles.put(stranger, new Role(given.agency(), given.holding()));
+  }
+
   /** Adds a member of the business unit who takes no tasks. */
   PersonId addUnitReader() {
     Role role = roles.get(manager);
@@ -271,15 +283,7 @@ final class Cast {
 
   /** Makes today the last day of a person's appointments. */
   void endAppointments(PersonId leaver) {
-    services
-        .casework()
-        .people()
-        .view(manager(), Optional.empty())
-        .orElseThrow()
-        .roster()
-        .held()
-        .stream()
-        .filter(held -> held.appointment().person().equals(leaver) && held.ended().isEmpty())
+    appointmentsOf(leaver)
         .forEach(
             held ->
                 execute(
@@ -288,6 +292,18 @@ final class Cast {
                         Optional.of(services.clock().today()),
                         AppointmentEvent.AppointmentEnded.Because.LEFT,
                         Optional.empty())));
+  }
+
+  private Stream<AppointmentStatus> appointmentsOf(PersonId person) {
+    return services
+        .casework()
+        .people()
+        .view(manager(), Optional.empty())
+        .orElseThrow()
+        .roster()
+        .held()
+        .stream()
+        .filter(held -> held.appointment().person().equals(person) && held.ended().isEmpty());
   }
 
   private void execute(PeopleCommand command) {

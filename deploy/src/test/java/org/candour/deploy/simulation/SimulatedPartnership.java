@@ -18,8 +18,10 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.SavePrivacyNotice;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.crypto.Secret;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.people.AccountProfile;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.people.auth.SessionService;
 import org.candour.config.lint.UnreachableSteps;
@@ -145,6 +147,27 @@ public final class SimulatedPartnership {
     return new SessionService(store, clock, SESSIONS)
         .begin(new PersonId(person), Optional.empty())
         .value();
+  }
+
+  /** Returns someone of whom the partnership has never heard. */
+  public String stranger() {
+    return world.cast().stranger().value();
+  }
+
+  /**
+   * Accepts an invitation, as the service does when someone signs in from its link and the identity
+   * provider vouches for their address.
+   */
+  public void acceptInvitation(String stranger, String secret) {
+    PersonId person = new PersonId(stranger);
+    AccountProfile profile =
+        AccountProfile.fromClaims(Map.of("email", Cast.address(person), "email_verified", true));
+    Attempts.result(
+        world
+            .casework()
+            .invitationAcceptance()
+            .acceptInvitation(world.cast().user(person), profile, Secret.of(secret).orElseThrow()));
+    world.cast().admit(person);
   }
 
   /** Returns what can be done in a case now. */
