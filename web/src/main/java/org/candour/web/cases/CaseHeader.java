@@ -91,6 +91,23 @@ public record CaseHeader(
         pause);
   }
 
+  /** Returns a copy for a page below a tab, where the tab's guidance would be out of place. */
+  public CaseHeader withoutGuidance() {
+    return new CaseHeader(
+        reference,
+        title,
+        identity,
+        base,
+        navigation,
+        closed,
+        erased,
+        setAside,
+        protections,
+        List.of(),
+        challenges,
+        pause);
+  }
+
   /** Returns the case's display name, with its reference and the subject's initials. */
   public static String name(CaseView view) {
     Optional<MatterView> matter = MatterView.of(view);

@@ -64,7 +64,7 @@ public record ContactPage(
     }
     person.detail(ContactFields.SAFETY_WARNING).ifPresent(warnings::add);
     return new ContactPage(
-        CaseHeader.of(view.caseView(), "/contacts"),
+        CaseHeader.of(view.caseView(), "/contacts").withoutGuidance(),
         person.name(),
         person.description(),
         url,

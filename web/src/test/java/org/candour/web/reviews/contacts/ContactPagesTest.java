@@ -44,6 +44,17 @@ class ContactPagesTest {
   }
 
   @Test
+  void give_the_policys_guidance_on_the_list_and_not_on_one_persons_page() {
+    CasePageFixture fixture =
+        CasePageFixture.withStep("dudley", "reviewer-commissioned")
+            .doneOutside("reviewer-commissioned");
+    ContactsView view = view(fixture.with(relativeAdded("relative-1", "Ann Reed")));
+
+    assertThat(ContactsPage.of(view, List.of()).head().guidance()).isNotEmpty();
+    assertThat(ContactPage.of(view, view.contacts().people().get(0)).head().guidance()).isEmpty();
+  }
+
+  @Test
   void render_in_every_type_of_review() {
     CasePageFixture.all()
         .forEach(
