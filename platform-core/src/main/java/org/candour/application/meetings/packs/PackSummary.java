@@ -22,6 +22,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.contacts.FamilyView;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
@@ -97,6 +98,7 @@ record PackSummary(
     if (isCase()) {
       List<Passage> opening = new OpeningSentences(subjects).passages();
       passages.addAll(opening);
+      contactPause().ifPresent(rows::add);
       rows.addAll(FamilyRows.of(view, made, subjects).all(!opening.isEmpty()));
       rows.addAll(
           new QuotedAnswers(view, review, made, this::isQuotable, subjects)
@@ -115,6 +117,20 @@ record PackSummary(
     }
     passages.addAll(brief.points());
     return passages;
+  }
+
+  /** Leaves out who asked, because the summary quotes only what is a part of its pack. */
+  private Optional<Row> contactPause() {
+    return ContactPause.in(Journal.of(view.history()).asOf(made))
+        .map(
+            pause ->
+                Row.named(
+                    "Family contact",
+                    new Passage.Urgent(
+                        ContactPause.HEADING
+                            + ". Contact was paused on "
+                            + LondonTime.format(pause.since())
+                            + ", and was still paused when this pack was created.")));
   }
 
   List<String> missingReturns() {
