@@ -23,9 +23,11 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.PeopleEngine;
 import org.candour.engine.meetings.AttendanceFigures;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.people.Vacancy;
 import org.candour.engine.validation.Authority;
 
 /** Commands and queries on meetings. */
@@ -190,6 +192,20 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */
   public List<String> dateWarnings(TenantUser user, LocalDate day) {
     return queries.read(user, request -> new MeetingDateAdvisor(request).of(day)).orElse(List.of());
+  }
+
+  /** Returns a body's vacancies today. */
+  public List<Vacancy> vacancies(TenantUser user, String body) {
+    return queries
+        .read(
+            user,
+            request ->
+                PeopleEngine.vacancies(
+                        request.framework(), request.authority().appointments(), request.today())
+                    .stream()
+                    .filter(vacancy -> vacancy.body().equals(body))
+                    .toList())
+        .orElse(List.of());
   }
 
   /** Returns warnings about a candidate date for rescheduling a meeting. */

@@ -84,6 +84,7 @@ public class AgendaController extends AbstractTaskController {
   private AgendaForm open(FormData data) {
     AgendaForm form = found(AgendaForm.of(openCase(), review, step, listService.meetings(user())));
     return form.withDateNotes(
-        meetingService.dateWarnings(user(), form.item(), form.candidateDays(data)));
+            meetingService.dateWarnings(user(), form.item(), form.candidateDays(data)))
+        .withVacancies(meetingService.vacancies(user(), form.body()));
   }
 }

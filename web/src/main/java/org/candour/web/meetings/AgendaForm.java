@@ -12,6 +12,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.lists.ListRows.MeetingRow;
+import org.candour.domain.body.Seat;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -21,6 +22,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.people.Vacancy;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.JointReviews;
@@ -43,7 +45,8 @@ record AgendaForm(
     StepStatus step,
     Owner.OfBody owner,
     List<MeetingRow> meetings,
-    Map<LocalDate, List<String>> notes) {
+    Map<LocalDate, List<String>> notes,
+    List<Vacancy> vacancies) {
   private static final String MEETING = "meeting";
 
   /** Returns the form if a body decides the step or settles a disagreement on it. */
@@ -63,7 +66,8 @@ record AgendaForm(
             .filter(row -> row.body().equals(body.body()))
             .filter(row -> now.isBefore(LondonTime.endOf(row.startsAt().day())))
             .toList();
-    return Optional.of(new AgendaForm(view, review, step.orElseThrow(), body, ahead, Map.of()));
+    return Optional.of(
+        new AgendaForm(view, review, step.orElseThrow(), body, ahead, Map.of(), List.of()));
   }
 
   private static Optional<Owner> meetingBody(StepStatus step, CaseView view) {
@@ -83,7 +87,25 @@ record AgendaForm(
   }
 
   AgendaForm withDateNotes(Map<LocalDate, List<String>> byDay) {
-    return new AgendaForm(view, review, step, owner, meetings, byDay);
+    return new AgendaForm(view, review, step, owner, meetings, byDay, vacancies);
+  }
+
+  AgendaForm withVacancies(List<Vacancy> ofBody) {
+    return new AgendaForm(view, review, step, owner, meetings, notes, ofBody);
+  }
+
+  /** Names the seats that apply to this case and lack a member. */
+  private List<String> vacantSeats() {
+    Set<String> vacant =
+        vacancies.stream()
+            .filter(vacancy -> vacancy.kind() != Vacancy.Kind.DEPUTY)
+            .map(Vacancy::seat)
+            .collect(Collectors.toSet());
+    return view.caller().framework().body(body()).stream()
+        .flatMap(group -> group.seatsFor(view.assessment().facts()).stream())
+        .filter(seat -> vacant.contains(seat.id()))
+        .map(Seat::name)
+        .toList();
   }
 
   FormFlow flow() {
@@ -152,7 +174,11 @@ record AgendaForm(
         proposed(data),
         ChallengeList.of(view).unanswered(),
         MeetingDetailsFields.of(data, MeetingDetails.NONE),
-        joint().options());
+        joint().options(),
+        vacantSeats(),
+        view.caller().canManageAccounts()
+            ? Urls.inPartnership(view.caller(), "people", "seats") + "#" + body()
+            : "");
   }
 
   private AgendaPage.Meeting option(MeetingRow row) {
@@ -217,6 +243,8 @@ record AgendaForm(
    * @param challenges the scrutineer's unanswered challenges in the case
    * @param limits the deadlines for the decision and how they were calculated
    * @param joint the other reviews of the case that await the same meeting
+   * @param vacant the names of the body's vacant seats
+   * @param membership the URL where they are filled; empty if the user may not
    */
   public record AgendaPage(
       String caseTitle,
@@ -231,7 +259,9 @@ record AgendaForm(
       MeetingDateWarnings proposed,
       ChallengeList challenges,
       MeetingDetailsFields details,
-      List<Option> joint) {
+      List<Option> joint,
+      List<String> vacant,
+      String membership) {
     /**
      * A meeting that is already scheduled.
      *
