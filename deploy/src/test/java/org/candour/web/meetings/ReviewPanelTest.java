@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.REVIEW;
 import static org.candour.deploy.fixture.Commands.arrival;
+import static org.candour.deploy.fixture.Commands.doStep;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Commands.refusal;
 
@@ -19,6 +20,9 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
@@ -32,6 +36,8 @@ import org.candour.deploy.fixture.Values;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
@@ -53,6 +59,7 @@ class ReviewPanelTest {
   private static final TenantUser GRACE = Values.user("mk-together", "grace-adeyemi");
   private static final TenantUser CHAIR = Values.user("mk-together", "joanne-tranter");
   private static final TenantUser SPECIALIST = Values.user("mk-together", "petra-wynne");
+  private static final TenantUser REVIEWER = Values.user("mk-together", "miriam-aldous");
   private static final String PANEL = "dhr-panel";
   private static final String DUTY = "panel-meets";
 
@@ -151,6 +158,174 @@ class ReviewPanelTest {
             entry -> entry.event() instanceof ProgressEvent.StepDone met && met.step().equals(DUTY))
         .extracting(entry -> entry.metadata().happened().day())
         .containsExactly(today().minusDays(9), today().minusDays(1));
+  }
+
+  private void commission(CommissionCommand command) {
+    done(demo.casework.commissions().execute(GRACE, reference, command, NOW));
+  }
+
+  private void appointReviewer() {
+    String address = "miriam-aldous@example.org";
+    demo.setEmail(GRACE, REVIEWER.person(), "Miriam Aldous", address);
+    Value yes = new Value.YesNo(true);
+    var candidate =
+        new CommissionCommand.RecordCandidate(
+            REVIEW,
+            "Miriam Aldous",
+            Optional.of(address),
+            100,
+            Optional.empty(),
+            Optional.empty(),
+            Map.of("reviewer-independent", yes, "reviewer-qualified", yes));
+    commission(candidate);
+    long sequence =
+        demo.view(GRACE, reference).history().stream()
+            .mapToLong(JournalEntry::sequence)
+            .max()
+            .orElseThrow();
+    Value name = new Value.Text("Miriam Aldous");
+    Map<String, Value> choice =
+        Map.of("chosen-candidate", name, "best-value", new Value.Text("The only quote."));
+    demo.onCase(
+        Values.user("mk-together", "susan-bright"), reference, doStep("best-value", choice));
+    commission(
+        new CommissionCommand.AppointReviewer(
+            REVIEW,
+            sequence,
+            Optional.empty(),
+            Optional.of("She is independent."),
+            Map.of(),
+            false));
+  }
+
+  private void attendAsGuest(TenantUser guest, String body, String meeting) {
+    demo.atMeeting(
+        GRACE,
+        body,
+        meeting,
+        new AttendanceCommand.Arrive(
+            guest.person(), AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty()));
+  }
+
+  private Optional<MinutesView> minutesFor(TenantUser user, String meeting) {
+    return demo.casework.minutes().view(user, PANEL, meeting, Optional.empty());
+  }
+
+  @Test
+  void a_reviewer_who_chaired_confirms_the_minutes_and_sees_no_other_case() {
+    appointReviewer();
+    String other = demo.runScript(MK, "review-panel");
+    var soon = new AtInstant(demo.clock.instant().plus(Duration.ofDays(1)));
+    String meeting =
+        demo.book(GRACE, PANEL, soon, item, new AgendaCommand.ListItem(other, REVIEW, DUTY));
+    String notChaired = book(2);
+    var aboutOther =
+        new BusinessCommand.AddItem(
+            "Ask about the inquest", "", Optional.empty(), false, "", Optional.of(other));
+    done(demo.casework.business().execute(GRACE, PANEL, meeting, aboutOther, NOW));
+    demo.waitDays(1);
+    attendAsGuest(REVIEWER, PANEL, meeting);
+    attendAsGuest(SPECIALIST, PANEL, meeting);
+    demo.atMeeting(GRACE, PANEL, meeting, new AttendanceCommand.TakeChair(REVIEWER.person()));
+    assertThat(minutesFor(REVIEWER, meeting).stream().flatMap(view -> view.parts().stream()))
+        .as("the draft")
+        .isEmpty();
+    MinutesView sent = minutes(GRACE, meeting, new MinutesCommand.SendMinutes(Optional.empty()));
+    assertThat(sent.parts().toString()).contains(reference, other, "Ask about the inquest");
+
+    assertThat(minutesFor(REVIEWER, meeting).orElseThrow().parts().toString())
+        .contains(reference)
+        .doesNotContain(other, "Ask about the inquest");
+    var confirm = new MinutesCommand.AnswerMinutes(sent.sent().orElseThrow().sequence(), true, "");
+    assertThat(minutes(REVIEWER, meeting, confirm).confirmed()).isEqualTo(1);
+
+    assertThat(minutesFor(REVIEWER, meeting).orElseThrow().parts().toString())
+        .contains(reference)
+        .doesNotContain(other, "Ask about the inquest");
+    assertThat(minutesFor(SPECIALIST, meeting)).as("a guest who did not chair").isEmpty();
+    assertThat(minutesFor(REVIEWER, notChaired)).isEmpty();
+  }
+
+  @Test
+  void minutes_list_a_guest_who_chaired_once_and_a_discussion_needs_no_quorum() {
+    String meeting = book(1);
+    demo.waitDays(1);
+    attendAsGuest(REVIEWER, PANEL, meeting);
+    attendAsGuest(SPECIALIST, PANEL, meeting);
+    demo.atMeeting(GRACE, PANEL, meeting, new AttendanceCommand.TakeChair(REVIEWER.person()));
+
+    assertThat(minutesFor(GRACE, meeting).orElseThrow().parts().toString())
+        .containsOnlyOnce("Miriam Aldous")
+        .containsSubsequence("Present", "Miriam Aldous", "(chair)", "In attendance", "Petra Wynne")
+        .doesNotContain("quorate", "No members");
+  }
+
+  @Test
+  void a_decision_still_needs_a_member() {
+    var terms = new AgendaCommand.ListItem(reference, REVIEW, "terms-of-reference");
+    var soon = new AtInstant(demo.clock.instant().plus(Duration.ofDays(1)));
+    String meeting = demo.book(GRACE, "review-group", soon, terms);
+    demo.waitDays(1);
+    attendAsGuest(SPECIALIST, "review-group", meeting);
+
+    assertThat(
+            demo.casework
+                .minutes()
+                .view(GRACE, "review-group", meeting, Optional.empty())
+                .orElseThrow()
+                .parts()
+                .toString())
+        .contains("The meeting was not quorate.")
+        .doesNotContain("No members were recorded as present");
+  }
+
+  private org.jsoup.nodes.Document bookingPage() {
+    AgendaForm form =
+        AgendaForm.of(demo.view(GRACE, reference), REVIEW, DUTY, List.of())
+            .orElseThrow()
+            .withVacancies(demo.casework.meetings().vacancies(GRACE, PANEL));
+    return Jsoup.parse(RenderedPages.html(form.flow().show()));
+  }
+
+  @Test
+  void the_booking_page_names_the_vacant_places_until_they_are_filled() {
+    String link = "a[href$=/people/seats#" + PANEL + "]";
+    assertThat(bookingPage().select(".govuk-inset-text:has(" + link + ")").text())
+        .contains("vacant", "Domestic Abuse Co-ordinator")
+        .doesNotContain("Chair of the Domestic Abuse");
+
+    demo.appoint(
+        GRACE, SPECIALIST.person(), "mkcc", new HoldsPost("domestic-abuse-coordinator"), today());
+    assertThat(bookingPage().text()).doesNotContain("vacant");
+  }
+
+  @Test
+  void a_pack_says_that_the_family_must_not_be_approached_as_at_when_it_was_made() {
+    String before = book(7);
+    String during = book(14);
+    String after = book(21);
+    sendPack(before);
+    demo.advance(Duration.ofMinutes(1));
+    contact(new ContactCommand.PauseContact("DI Okoro", Optional.empty(), today().plusDays(30)));
+    sendPack(during);
+    demo.advance(Duration.ofMinutes(1));
+    contact(new ContactCommand.ResumeContact());
+    sendPack(after);
+
+    assertThat(List.of(before, during, after))
+        .filteredOn(
+            meeting ->
+                demo.packs
+                    .view(CHAIR, new PackTarget.OfMeeting(PANEL, meeting), 1)
+                    .orElseThrow()
+                    .parts()
+                    .toString()
+                    .contains("Do not approach the family"))
+        .containsExactly(during);
+  }
+
+  private void contact(ContactCommand command) {
+    demo.onCase(GRACE, reference, command);
   }
 
   @Test

@@ -58,6 +58,11 @@ public record QuorumVerdict(
     return this;
   }
 
+  /** Returns the verdict for business that decides nothing, which only a set quorum can fail. */
+  public QuorumVerdict forDiscussion() {
+    return needs.isEmpty() ? of(needs, notCounted) : this;
+  }
+
   static QuorumVerdict of(List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
     if (needs.isEmpty()) {
       return new QuorumVerdict(State.NOT_SET, NOT_SET, needs, notCounted);

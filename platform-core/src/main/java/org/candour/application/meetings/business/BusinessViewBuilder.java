@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
@@ -60,10 +61,29 @@ public record BusinessViewBuilder(RequestContext request, Optional<Instant> sett
 
   /** Builds the view of a journal that is already loaded. The caller has checked the access. */
   public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
+    return of(bodyFile, meeting, tag, item -> true);
+  }
+
+  /**
+   * Builds the view for the minutes. A reader from outside the body, such as a reviewer who
+   * chaired, gets no item about a case that they cannot open.
+   */
+  public BusinessView forMinutes(BodyFile bodyFile, MeetingStatus meeting) {
+    boolean readsAll = reads(meeting.body());
+    return of(
+        bodyFile,
+        meeting,
+        "",
+        item -> readsAll || item.caseId().map(request::hasAccess).orElse(true));
+  }
+
+  private BusinessView of(
+      BodyFile bodyFile, MeetingStatus meeting, String tag, Predicate<BusinessItem> wanted) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     AgendaOrder order = AgendaOrder.of(agenda, meeting);
     List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem::id);
-    List<BusinessItem> visible = new VisibleItems(request, meeting.body()).among(all);
+    List<BusinessItem> visible =
+        new VisibleItems(request, meeting.body()).among(all).stream().filter(wanted).toList();
     Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(visible);
     List<BusinessView.Item> items =
         visible.stream()

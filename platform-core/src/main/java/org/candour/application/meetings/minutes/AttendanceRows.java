@@ -40,7 +40,12 @@ record AttendanceRows(MinutesGenerator of) {
             .toList();
     List<Attendee> advisers =
         each(attendee -> advises(attendee) && !isAmong(attendee.person(), present));
-    List<Attendee> guests = each(attendee -> !attendee.as().seated());
+    boolean repeats = of.layout().isBefore(MinutesLayout.GUEST_CHAIRS);
+    List<Attendee> listed = Stream.concat(present.stream(), advisers.stream()).toList();
+    List<Attendee> guests =
+        each(
+            attendee ->
+                !attendee.as().seated() && (repeats || !isAmong(attendee.person(), listed)));
 
     List<Row> rows = new ArrayList<>();
     if (of.attended().isEmpty()) {

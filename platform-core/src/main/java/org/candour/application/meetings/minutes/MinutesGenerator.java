@@ -109,12 +109,12 @@ record MinutesGenerator(
   List<Part> parts() {
     return switch (layout) {
       case FIRST -> new FirstLayoutParts(this).all();
-      case NUMBERED -> new NumberedParts(this).all();
+      case NUMBERED, GUEST_CHAIRS -> new NumberedParts(this).all();
     };
   }
 
   BusinessView business() {
-    return new BusinessViewBuilder(request, confirmedAt).of(bodyFile, meeting, "");
+    return new BusinessViewBuilder(request, confirmedAt).forMinutes(bodyFile, meeting);
   }
 
   String name(PersonId person) {

@@ -10,15 +10,21 @@ public enum MinutesLayout {
   /** A heading for every fact, with business before cases. */
   FIRST(1),
   /** Items have the agenda's numbers, and each decision has a panel. */
-  NUMBERED(2);
+  NUMBERED(2),
+  /** As before, but a guest who chairs is listed once, and a discussion needs no unset quorum. */
+  GUEST_CHAIRS(3);
 
   /** The layout of drafts, and so of minutes that are sent now. */
-  public static final MinutesLayout CURRENT = NUMBERED;
+  public static final MinutesLayout CURRENT = GUEST_CHAIRS;
 
   private final int number;
 
   MinutesLayout(int number) {
     this.number = number;
+  }
+
+  boolean isBefore(MinutesLayout other) {
+    return number < other.number;
   }
 
   /** Returns the number that is stored when minutes are sent. */

@@ -24,7 +24,7 @@ public final class MinutesPaper {
   public static GeneratedPaper of(MinutesView view) {
     return switch (view.layout()) {
       case FIRST -> inFirstLayout(view);
-      case NUMBERED -> numbered(view);
+      case NUMBERED, GUEST_CHAIRS -> numbered(view);
     };
   }
 

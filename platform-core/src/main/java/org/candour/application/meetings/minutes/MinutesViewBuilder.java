@@ -17,6 +17,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.MeetingRecorders;
@@ -25,6 +26,7 @@ import org.candour.engine.meetings.MinutesStatus;
 import org.candour.engine.meetings.MinutesStatus.ChairResponse;
 import org.candour.engine.meetings.MinutesStatus.Submission;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 
 /** Builds the {@link MinutesView} for a user. */
 record MinutesViewBuilder(
@@ -35,18 +37,29 @@ record MinutesViewBuilder(
   }
 
   /**
-   * Returns the minutes to those who administer the body's meetings and to the scrutineer.
-   * Unconfirmed minutes are visible only to the business unit and the person who confirms them.
+   * Returns the minutes to those who administer the body's meetings, the scrutineer and anyone who
+   * chaired this meeting. Unconfirmed minutes are visible only to the business unit and the person
+   * who confirms them.
    *
    * @param version the version; if empty, the newest available to the caller
    */
   Optional<MinutesView> of(Optional<Integer> version) {
-    Authority authority = request.authority();
-    return request.caller().scrutineer()
-            || MeetingRecorders.includes(request.person(), body, authority)
+    return readsEveryMeeting() || chaired()
         ? MinutesGenerator.ofDraft(request, body, meeting)
             .flatMap(generator -> of(generator, status(), version))
         : Optional.empty();
+  }
+
+  private boolean readsEveryMeeting() {
+    Authority authority = request.authority();
+    return request.caller().scrutineer()
+        || MeetingRecorders.includes(request.person(), body, authority);
+  }
+
+  private boolean chaired() {
+    return Journal.of(request.data().bodyJournal(body).entries())
+        .active(ChairTaken.class)
+        .anyMatch(turn -> turn.meeting().equals(meeting) && turn.person().equals(request.person()));
   }
 
   MinutesStatus status() {
@@ -227,10 +240,10 @@ record MinutesViewBuilder(
         generator.meeting().items().size()
             + generator.business().items().size()
             + generator.business().hidden();
+    // A chair from outside the body can never read its other cases, so confirms only their own.
+    boolean confirmsPart = !readsEveryMeeting() || everyMemberHasAConflict(generator);
     return new MinutesView.Omissions(
-        leftOut,
-        undeclared,
-        undeclared.isEmpty() && leftOut < items && everyMemberHasAConflict(generator));
+        leftOut, undeclared, undeclared.isEmpty() && leftOut < items && confirmsPart);
   }
 
   private List<String> undeclared(MinutesGenerator generator) {

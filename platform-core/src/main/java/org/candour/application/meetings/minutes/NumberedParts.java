@@ -16,7 +16,7 @@ import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
 
-/** The parts of minutes in {@link MinutesLayout#NUMBERED}, in the order of the agenda. */
+/** The parts of minutes from {@link MinutesLayout#NUMBERED} on, in the order of the agenda. */
 record NumberedParts(MinutesGenerator of) {
 
   List<Part> all() {

@@ -11,13 +11,18 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.AgendaOrder;
+import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.meetings.QuorumRecord;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.validation.Journal;
@@ -29,13 +34,15 @@ import org.candour.engine.validation.Journal;
  * @param verdicts the quorum at each item that was taken, including hidden ones, by id
  * @param withdrew who declared an interest in each item that the reader can see, by id
  * @param allDeclared whether every member present made their declarations in every case
+ * @param noMembers the sentence that says that no member was there
  */
 record QuorumAndInterests(
     AgendaOrder order,
     QuorumVerdict general,
     Map<String, QuorumVerdict> verdicts,
     Map<String, List<String>> withdrew,
-    boolean allDeclared) {
+    boolean allDeclared,
+    String noMembers) {
 
   static QuorumAndInterests of(
       MinutesGenerator minutes, AgendaOrder order, BusinessView business, List<MinutedCase> cases) {
@@ -43,8 +50,14 @@ record QuorumAndInterests(
     Map<String, QuorumVerdict> verdicts = new HashMap<>();
     BusinessAgenda.of(minutes.bodyFile()).at(minutes.meeting().meeting()).stream()
         .filter(item -> item.isTaken() && !item.hasOutcome(ItemOutcome.REMOVED))
-        .forEach(item -> verdicts.put(item.id(), quorum.verdict(item)));
-    minutes.meeting().items().forEach(item -> verdicts.put(item.item(), quorum.verdict(item)));
+        .forEach(
+            item ->
+                verdicts.put(item.id(), minuted(minutes, quorum.verdict(item), !hasMotion(item))));
+    for (ItemStanding item : minutes.meeting().items()) {
+      verdicts.put(
+          item.item(),
+          minuted(minutes, quorum.verdict(item), isForDiscussion(minutes.bodyFile(), item)));
+    }
 
     Map<String, List<String>> withdrew = new HashMap<>();
     business
@@ -58,12 +71,43 @@ record QuorumAndInterests(
     boolean seesAll = business.hidden() == 0 && cases.size() == minutes.meeting().items().size();
     return new QuorumAndInterests(
         order,
-        quorum.verdict(),
+        minuted(minutes, quorum.verdict(), true),
         verdicts,
         withdrew,
         seesAll
             && !cases.isEmpty()
-            && cases.stream().allMatch(minuted -> allDeclared(minutes, minuted.item().caseId())));
+            && cases.stream().allMatch(minuted -> allDeclared(minutes, minuted.item().caseId())),
+        minutes.layout().isBefore(MinutesLayout.GUEST_CHAIRS) || minutes.attended().isEmpty()
+            ? "No members were recorded as present."
+            : "No one who was present at the time was a member of the group.");
+  }
+
+  /** Where the policy sets no quorum, only a decision needs a member to be present. */
+  private static QuorumVerdict minuted(
+      MinutesGenerator minutes, QuorumVerdict verdict, boolean onlyDiscussed) {
+    return onlyDiscussed && !minutes.layout().isBefore(MinutesLayout.GUEST_CHAIRS)
+        ? verdict.forDiscussion()
+        : verdict;
+  }
+
+  private static boolean hasMotion(BusinessItem item) {
+    return item.entries().stream()
+        .anyMatch(entry -> entry.isActive() && entry.event() instanceof BusinessEvent.MotionPut);
+  }
+
+  private static boolean isForDiscussion(BodyFile bodyFile, ItemStanding item) {
+    return Optional.ofNullable(bodyFile.cases().get(item.caseId()))
+        .flatMap(
+            summary ->
+                bodyFile
+                    .frameworks()
+                    .version(summary.versions().getOrDefault(item.review(), 0))
+                    .map(
+                        policy ->
+                            policy.reviews().get(summary.types().getOrDefault(item.review(), ""))))
+        .flatMap(type -> type.step(item.step()))
+        .filter(step -> step instanceof Step.Obligation duty && duty.metByMeetingOf().isPresent())
+        .isPresent();
   }
 
   private static boolean allDeclared(MinutesGenerator minutes, String caseId) {
@@ -129,10 +173,10 @@ record QuorumAndInterests(
         .map(verdict -> Row.named("Quorum", new Passage.Urgent(notQuorate(verdict))));
   }
 
-  private static String notQuorate(QuorumVerdict verdict) {
+  private String notQuorate(QuorumVerdict verdict) {
     return "The meeting was not quorate. "
         + (verdict.missing().isEmpty()
-            ? "No members were recorded as present."
+            ? noMembers
             : "It needed " + Sentence.and(verdict.missing()) + ".");
   }
 
