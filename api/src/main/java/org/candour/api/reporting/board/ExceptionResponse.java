@@ -89,6 +89,6 @@ public record ExceptionResponse(
     }
   }
 
-  /** An agency's returns, and how many were late or never sent. */
+  /** An agency's returns that came in or fell due, and how many were late or never sent. */
   public record Agency(String agency, int late, int total) {}
 }

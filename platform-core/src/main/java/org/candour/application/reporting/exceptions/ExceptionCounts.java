@@ -194,12 +194,16 @@ public record ExceptionCounts(
             + " had an earlier one still unresolved";
   }
 
-  /** Such as "9 of 68 agency returns were late or never sent"; empty if there were no returns. */
+  /**
+   * Such as "Of 68 agency returns that came in or fell due, 9 were late or never sent"; empty if
+   * there were none. A return that was closed before its date did neither.
+   */
   public Optional<String> returnsHeadline() {
     return Optional.of(
-            lateReturns()
-                + " of "
+            "Of "
                 + Plural.count(returns(), "agency return")
+                + " that came in or fell due, "
+                + lateReturns()
                 + Plural.choose(lateReturns(), " was", " were")
                 + " late or never sent")
         .filter(any -> returns() > 0);

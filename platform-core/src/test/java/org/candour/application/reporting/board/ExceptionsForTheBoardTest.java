@@ -143,7 +143,7 @@ class ExceptionsForTheBoardTest {
     assertThat(counts.of(Kind.DEPARTURE).shareText()).isEqualTo("1 of 13");
     assertThat(counts.of(Kind.LIMIT_EXTENDED).countText()).isEqualTo("Not measured");
     assertThat(counts.returnsHeadline())
-        .contains("12 of 25 agency returns were late or never sent");
+        .contains("Of 25 agency returns that came in or fell due, 12 were late or never sent");
   }
 
   @Test
