@@ -134,19 +134,24 @@ public record PanelFixture(TestStore db, Instant now) implements CaseworkFixture
 
   /** Adds a care home's referral to the first review of a case. */
   public void addReferral(String reference, String summary) {
+    addReferral(reference, "", "Larch House", summary);
+  }
+
+  /** Adds an organisation's referral, under one of the policy's agencies or none. */
+  public void addReferral(String reference, String agency, String organisation, String summary) {
     JournalEvent added =
         new FurtherReferralEvent.ReferralAdded(
             "review-1",
             "R-1",
             1,
             "rapid",
-            "",
+            agency,
             new AtInstant(now),
             Map.of(
                 "summary",
                 new Value.Text(summary),
                 Referrer.ORGANISATION,
-                new Value.Text("Larch House")));
+                new Value.Text(organisation)));
     done(
         casework()
             .referralInbox()

@@ -1,6 +1,7 @@
 package org.candour.engine.cases;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.referrals.CaseReferrals;
+import org.candour.engine.reports.LaterReply;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
@@ -229,15 +231,20 @@ public final class ReportTextChecks {
     RestrictedContent restricted = RestrictedContent.in(journal);
     Map<String, Set<Source>> copied = new HashMap<>();
     Map<String, Set<Source>> statements = new HashMap<>();
+    List<LaterReply> replies =
+        status.hasLaterReplies() ? answers.laterReplies(template) : List.of();
     for (ReportTemplate.Section section : template.sections()) {
-      copied.put(section.id(), sources(answers.copiedInto(section, template), restricted));
+      List<ReviewAnswer> drafted = new ArrayList<>(answers.copiedInto(section, template));
+      if (section.shows().contains(ReportTemplate.Listing.AGENCIES)) {
+        replies.stream().filter(LaterReply::copied).map(LaterReply::answer).forEach(drafted::add);
+      }
+      copied.put(section.id(), sources(drafted, restricted));
       if (status.hasSummaryPage()) {
         statements.put(section.id(), sources(answers.statementsIn(section, template), restricted));
       }
     }
     Set<Source> quotable =
-        answers
-            .quotable(template)
+        Stream.concat(answers.quotable(template), replies.stream().map(LaterReply::answer))
             .filter(answer -> answer.isNarrative() || answer.field().kind() == FieldKind.CHRONOLOGY)
             .map(Source::of)
             .collect(Collectors.toSet());

@@ -38,6 +38,8 @@ public record ReportStatus(
   /** The first layout that has a summary page. */
   public static final int FIRST_WITH_SUMMARY = 5;
 
+  private static final int FIRST_WITH_LATER_REPLIES = 6;
+
   public ReportStatus {
     edits = Map.copyOf(edits);
     answers = Map.copyOf(answers);
@@ -161,6 +163,12 @@ public record ReportStatus(
    */
   public boolean hasSummaryPage() {
     return fixedVersion().stream().allMatch(entry -> layoutOf(entry.event()) >= FIRST_WITH_SUMMARY);
+  }
+
+  /** Whether it copies what an agency found after a full return, as well as after a nil return. */
+  public boolean hasLaterReplies() {
+    return fixedVersion().stream()
+        .allMatch(entry -> layoutOf(entry.event()) >= FIRST_WITH_LATER_REPLIES);
   }
 
   /** Whether a section was last saved with each agency's involvement apart from its text. */

@@ -274,6 +274,13 @@ public record ReviewAnswers(
         .toList();
   }
 
+  /** Returns what agencies have added to the returns that a report draws on. */
+  public List<LaterReply> laterReplies(ReportTemplate template) {
+    return returns(template).stream()
+        .flatMap(sent -> LaterReply.about(sent, agencyName(sent.agency()), journal))
+        .toList();
+  }
+
   /** Returns where and when an answer was given. */
   public Attribution attribution(ReviewAnswer answer) {
     String id = answer.field().id();

@@ -7,11 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.SectionGap;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 
@@ -55,8 +57,30 @@ record ReportGaps(ReportMaterial material, ReportContent content, UncheckedText 
                     : "No events chosen"));
       }
     }
-
+    if (content.status().state() != ReportStatus.State.SIGNED_OFF) {
+      drafted.boxes().others().stream()
+          .filter(box -> missesReply(section, box))
+          .map(
+              box ->
+                  SectionGap.advice(
+                      box.label() + " has sent more information since this was written"))
+          .forEach(gaps::add);
+    }
     return gaps;
+  }
+
+  /** A box that the author has rewritten no longer follows the record. */
+  private boolean missesReply(ReportTemplate.Section section, ReportBox box) {
+    if (!ReportBoxIds.isAgency(box.id()) || box.isCopy(box.text())) {
+      return false;
+    }
+    long seen =
+        Math.max(
+            content.status().revision(section.id()),
+            material.lastCheck(section.id()).map(JournalEntry::sequence).orElse(0L));
+    return material.copiedReplies().stream()
+        .filter(reply -> box.id().equals(ReportBoxIds.ofAgency(reply.sent().agency())))
+        .anyMatch(reply -> reply.answer().sequence() > seen);
   }
 
   private Optional<SectionGap> unrecordedDetails(FamilyMember subject) {

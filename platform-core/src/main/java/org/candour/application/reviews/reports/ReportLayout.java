@@ -13,12 +13,13 @@ enum ReportLayout {
   NARRATIVE;
 
   /** The number that submissions store. It rises whenever drafting changes. */
-  static final int CURRENT = 5;
+  static final int CURRENT = 6;
 
   private static final int WITH_SOURCES_AFTER_TEXT = 3;
   private static final int FIRST_IN_MARKDOWN = 3;
   private static final int FIRST_TABULATING_DEATHS = 3;
   private static final int FIRST_CONCISE = 4;
+  private static final int FIRST_CREDITING_ORGANISATIONS = 6;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -48,6 +49,11 @@ enum ReportLayout {
   /** Whether it quotes and credits every referral in the case. */
   static boolean hasEveryReferral(ReportStatus status) {
     return number(status) >= FIRST_CONCISE;
+  }
+
+  /** Whether it credits a referral to the organisation that sent it, rather than its category. */
+  static boolean creditsOrganisations(ReportStatus status) {
+    return number(status) >= FIRST_CREDITING_ORGANISATIONS;
   }
 
   /** Whether the table of subjects alone says which of them died. */

@@ -17,6 +17,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.LaterReply;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswer;
 
@@ -136,6 +137,13 @@ record ReportMaterial(
                     && check.review().equals(record.review().review())
                     && check.sections().contains(section))
         .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the replies to questions that the agencies' boxes start with. */
+  List<LaterReply> copiedReplies() {
+    return record.answers().laterReplies(template()).stream()
+        .filter(reply -> reply.copied() && (reply.sent().isNil() || status.hasLaterReplies()))
+        .toList();
   }
 
   /** Returns the agencies' replies to each request that the report draws on. */

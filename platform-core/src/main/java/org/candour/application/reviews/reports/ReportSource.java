@@ -1,6 +1,7 @@
 package org.candour.application.reviews.reports;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.common.sections.Markdown;
@@ -9,6 +10,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.engine.reports.Attribution;
+import org.candour.engine.reports.LaterReply;
 import org.candour.engine.reports.ReviewAnswer;
 
 /**
@@ -33,23 +35,50 @@ public record ReportSource(
     boolean keyEvent,
     List<String> sections) {
 
-  /** Returns the narrative answers, then the key events, that the record's reader may see. */
+  /**
+   * Returns the narrative answers, the agencies' later replies and then the key events, as far as
+   * the record's reader may see them.
+   */
   static List<ReportSource> in(ReviewRecord record, ReportTemplate template) {
-    return Stream.concat(
-            record
-                .answers()
-                .quotable(template)
-                .filter(
-                    answer ->
-                        answer.isNarrative() && !(answer.value().open() instanceof Value.Erased))
-                .map(answer -> of(answer, record.answers().attribution(answer), template)),
-            record.keyEvents(template).stream().map(ReportSource::of))
+    Stream<ReportSource> answers =
+        record
+            .answers()
+            .quotable(template)
+            .filter(ReportSource::hasWords)
+            .map(
+                answer ->
+                    of(
+                        answer,
+                        record,
+                        template,
+                        section -> section.answers().contains(answer.field().id())));
+    Stream<ReportSource> replies =
+        record.answers().laterReplies(template).stream()
+            .map(LaterReply::answer)
+            .filter(ReportSource::hasWords)
+            .map(
+                answer ->
+                    of(
+                        answer,
+                        record,
+                        template,
+                        section -> section.shows().contains(ReportTemplate.Listing.AGENCIES)));
+    return Stream.of(answers, replies, record.keyEvents(template).stream().map(ReportSource::of))
+        .flatMap(sources -> sources)
         .distinct()
         .toList();
   }
 
+  private static boolean hasWords(ReviewAnswer answer) {
+    return answer.isNarrative() && !(answer.value().open() instanceof Value.Erased);
+  }
+
   private static ReportSource of(
-      ReviewAnswer answer, Attribution attribution, ReportTemplate template) {
+      ReviewAnswer answer,
+      ReviewRecord record,
+      ReportTemplate template,
+      Predicate<ReportTemplate.Section> drafted) {
+    Attribution attribution = record.answers().attribution(answer);
     String question = answer.field().id();
     return new ReportSource(
         answer.sequence() + "-" + question,
@@ -60,10 +89,7 @@ public record ReportSource(
         answer.text(),
         Markdown.escape(attribution.before(answer.text())),
         false,
-        template.sections().stream()
-            .filter(section -> section.answers().contains(question))
-            .map(ReportTemplate.Section::id)
-            .toList());
+        template.sections().stream().filter(drafted).map(ReportTemplate.Section::id).toList());
   }
 
   private static ReportSource of(ChronologyEvent event) {

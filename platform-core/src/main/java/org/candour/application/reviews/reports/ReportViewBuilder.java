@@ -32,6 +32,7 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.cases.ReportTextChecks;
 import org.candour.engine.documents.Comments;
+import org.candour.engine.people.Directory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportContent;
@@ -69,7 +70,7 @@ record ReportViewBuilder(
         status.fixedVersion().map(submission -> namedAt(view, submission)).orElse(view);
     ReportBody current =
         body(
-            new ReviewRecord(named, review, Long.MAX_VALUE, ReportLayout.hasEveryReferral(status)),
+            record(named, review, Long.MAX_VALUE, status, status.fixedVersion()),
             status,
             status.fixedVersion(),
             unchecked);
@@ -99,6 +100,24 @@ record ReportViewBuilder(
         unchecked,
         SignerChoice.of(
             new ReportSigners(opened.caseFile(), opened.assessment(), review, template), request));
+  }
+
+  /** An organisation that is listed after a version was fixed does not change its credits. */
+  private ReviewRecord record(
+      CaseView view,
+      ReviewStatus review,
+      long lastEntry,
+      ReportStatus status,
+      Optional<JournalEntry> fixed) {
+    Directory now = request.data().directory();
+    return new ReviewRecord(
+        view,
+        review,
+        lastEntry,
+        ReportLayout.hasEveryReferral(status),
+        ReportLayout.creditsOrganisations(status)
+            ? Optional.of(fixed.map(entry -> now.asOf(entry.metadata().recorded())).orElse(now))
+            : Optional.empty());
   }
 
   private List<ReportSection> withPrintGaps(
@@ -154,8 +173,7 @@ record ReportViewBuilder(
         .map(
             review ->
                 body(
-                    new ReviewRecord(
-                        view, review, submission.sequence(), ReportLayout.hasEveryReferral(status)),
+                    record(view, review, submission.sequence(), status, Optional.of(submission)),
                     status,
                     Optional.of(submission),
                     unchecked));

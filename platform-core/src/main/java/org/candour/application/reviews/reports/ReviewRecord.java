@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.common.request.CommandContext;
+import org.candour.application.people.organisations.ReferrerListing;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
@@ -30,7 +31,9 @@ import org.candour.engine.assessment.DeathHistory;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.family.Family;
+import org.candour.engine.people.Directory;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.referrals.CaseReferrals;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.ReviewAnswers;
@@ -46,14 +49,23 @@ public final class ReviewRecord {
   private final Journal journal;
   private final Family family;
   private final ReviewAnswers answers;
+  private final Optional<Directory> directory;
 
   /**
    * Reads a review as it was at an entry.
    *
    * @param view the case as assessed at that entry
    * @param wholeCase whether it has the referrals of the case's other reviews
+   * @param directory where to find the organisation that sent a referral; empty to credit the
+   *     agency that the referral gave
    */
-  ReviewRecord(CaseView view, ReviewStatus review, long lastEntry, boolean wholeCase) {
+  ReviewRecord(
+      CaseView view,
+      ReviewStatus review,
+      long lastEntry,
+      boolean wholeCase,
+      Optional<Directory> directory) {
+    this.directory = directory;
     this.view = view;
     this.review = review;
     List<JournalEntry> recorded =
@@ -75,7 +87,7 @@ public final class ReviewRecord {
 
   /** Reads a review as it is now. */
   public static ReviewRecord current(CaseView view, ReviewStatus review) {
-    return new ReviewRecord(view, review, Long.MAX_VALUE, true);
+    return new ReviewRecord(view, review, Long.MAX_VALUE, true, Optional.empty());
   }
 
   CaseView view() {
@@ -87,12 +99,22 @@ public final class ReviewRecord {
     if (!answers.wholeCase() || answers.referrals().isEmpty()) {
       return List.of(view.referrerName(review));
     }
-    return answers.referrals().stream()
-        .map(
-            referral ->
-                referral.agency().isEmpty() ? referral.from() : agencyName(referral.agency()))
-        .distinct()
-        .toList();
+    return answers.referrals().stream().map(this::referrer).distinct().toList();
+  }
+
+  private String referrer(CaseReferral referral) {
+    String sender =
+        directory
+            .flatMap(
+                listed ->
+                    ReferrerListing.organisationOf(
+                        listed,
+                        view.framework(),
+                        referral.agency(),
+                        referral.answers(),
+                        referral.entry().entry().metadata().recorded()))
+            .orElse(referral.agency());
+    return sender.isEmpty() ? referral.from() : agencyName(sender);
   }
 
   Journal journal() {

@@ -18,8 +18,8 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
-import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.reports.LaterReply;
 import org.candour.engine.reports.ReportBoxIds;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.validation.KnownEntry;
@@ -128,7 +128,7 @@ record SectionBoxesBuilder(
                     .filter(answer -> answer.source().equals(reply.name()))
                     .filter(answer -> SuggestedRecommendations.isSomething(answer.text()))
                     .map(this::copy),
-                repliesBesideNilReturn(reply.agency()))
+                laterReplies(reply.agency()))
             .collect(Collectors.joining("\n\n"));
     Optional<JournalEntry> edit = Optional.ofNullable(material.status().edits().get(section.id()));
     boolean inText =
@@ -150,19 +150,22 @@ record SectionBoxesBuilder(
         Map.of());
   }
 
-  /** Returns what an agency with a nil return has said in reply to questions, other than No. */
-  private Stream<String> repliesBesideNilReturn(String agency) {
-    ReviewRecord record = material.record();
-    return record.answers().returns(material.template()).stream()
-        .filter(sent -> sent.agency().equals(agency) && sent.isNil())
-        .flatMap(
-            sent ->
-                AgencyQuestion.in(record.journal(), record.view().assessment()).stream()
-                    .filter(question -> question.isAbout(sent.key(), agency)))
-        .filter(question -> question.holdsInformation().orElse(true))
-        .flatMap(question -> question.replyText().stream())
-        .filter(text -> !text.isBlank())
-        .map(text -> material.restricted().withholdFrom(Markdown.escape(text)));
+  private Stream<String> laterReplies(String agency) {
+    return material.copiedReplies().stream()
+        .filter(reply -> reply.sent().agency().equals(agency))
+        .map(this::replyText);
+  }
+
+  /** The margin dates the return, so a reply that follows a full one gives its own date. */
+  private String replyText(LaterReply reply) {
+    ReviewAnswer answer = reply.answer();
+    String words =
+        material.restricted().withholdFrom(Markdown.escape(answer.value().displayText()));
+    if (reply.sent().isNil()) {
+      return words;
+    }
+    String date = material.record().answers().attribution(answer).date();
+    return answer.field().label() + ", " + date + ": " + words;
   }
 
   /** Text that was saved for the whole section has a paragraph for each agency that it kept. */

@@ -20,6 +20,7 @@ import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -158,6 +159,14 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
     return done(execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
         .submission()
         .orElseThrow();
+  }
+
+  /** Sends the report to the chair, as a release with this layout did. */
+  void submitInLayout(int layout) {
+    append(
+        "manager",
+        new ReportEvent.ReportSubmitted(
+            REVIEW, user("director").person(), Optional.of(layout), Optional.empty()));
   }
 
   /** Confirms any text that the person is asked to check. */
