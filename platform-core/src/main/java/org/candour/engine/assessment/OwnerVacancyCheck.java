@@ -167,6 +167,13 @@ public final class OwnerVacancyCheck {
     if (owner instanceof Owner.AgencyTagged) {
       return "None of these agencies has a contact";
     }
-    return "This agency has no contact";
+    return owner instanceof Owner.OfAgency ofAgency && hasInvitedContact(ofAgency.agency())
+        ? "This agency’s contact has not accepted their invitation yet"
+        : "This agency has no contact";
+  }
+
+  private boolean hasInvitedContact(String agency) {
+    return seats.appointments().reserved().stream()
+        .anyMatch(offered -> offered.isActiveOn(day) && offered.agency().equals(agency));
   }
 }

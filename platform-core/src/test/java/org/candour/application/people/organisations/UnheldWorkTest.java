@@ -20,6 +20,7 @@ import org.candour.application.people.PeopleService;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -100,6 +101,14 @@ class UnheldWorkTest {
           .toList();
     }
 
+    List<String> vacanciesAtSchool() {
+      return AgencyReturn.in(fixture.view("ann", reference).assessment()).stream()
+          .filter(asked -> asked.agency().equals(school))
+          .flatMap(asked -> asked.deadline().stream())
+          .flatMap(due -> due.party().unassignedReason().stream())
+          .toList();
+    }
+
     List<String> onHome(String person) {
       return fixture
           .casework()
@@ -153,6 +162,18 @@ class UnheldWorkTest {
         .noneMatch(line -> line.startsWith("Mill"));
     assertThat(unit.emailed("kim")).singleElement().asString().contains("action 3");
     assertThat(unit.opensCase("kim")).isFalse();
+  }
+
+  @Test
+  void a_deadline_says_that_an_agencys_contact_has_been_invited(TestStore db) {
+    Unit unit = Unit.on(db);
+    unit.requestReturn(unit.school(), Map.of());
+    assertThat(unit.vacanciesAtSchool()).containsOnly("This agency has no contact");
+
+    done(unit.addContact("ann", unit.school(), "kim"));
+
+    assertThat(unit.vacanciesAtSchool())
+        .containsOnly("This agency’s contact has not accepted their invitation yet");
   }
 
   @Test

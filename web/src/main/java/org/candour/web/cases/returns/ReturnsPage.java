@@ -77,6 +77,13 @@ public record ReturnsPage(
       return rows.stream().filter(row -> !row.status().isAnswered() && !row.isClosed()).toList();
     }
 
+    /** Whether an agency that owes its return can be sent a letter, and reply on the Word form. */
+    public boolean offersLetterWithForm() {
+      return outstanding().stream()
+          .map(ReturnRow::actions)
+          .anyMatch(actions -> !actions.letter().isEmpty() && !actions.upload().isEmpty());
+    }
+
     public List<ReturnRow> closed() {
       return rows.stream().filter(ReturnRow::isClosed).toList();
     }

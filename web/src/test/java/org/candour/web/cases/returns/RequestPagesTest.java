@@ -150,6 +150,10 @@ class RequestPagesTest {
         .allSatisfy(row -> assertThat(row.actions().chase()).isEmpty());
     assertThat(rendered("returns/returns.vm", page))
         .containsAnyOf("Agency returns", " received</h2>");
+    String html = rendered("returns/returns.vm", page);
+    assertThat(html.contains("enclose the blank Word form"))
+        .isEqualTo(
+            html.contains(">Request letter<") && html.contains("Download a blank Word form"));
   }
 
   @Test
