@@ -86,12 +86,6 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
           text + " and " + more, Stream.concat(values.stream(), Stream.of(parameters)).toList());
     }
 
-    Condition or(Condition other) {
-      return new Condition(
-          "((" + text + ") or (" + other.text + "))",
-          Stream.concat(values.stream(), other.values.stream()).toList());
-    }
-
     Condition among(List<Task.Kind> kinds) {
       return and(
           "r.purpose in (" + Sql.placeholders(kinds) + ")",
@@ -404,7 +398,7 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       Instant now,
       int maximum) {
     List<Row> found = new ArrayList<>();
-    for (Condition part : datedThenUndated(dates, now)) {
+    for (Range part : datedThenUndated(dates, now)) {
       if (found.size() < maximum) {
         List<Object> values = new ArrayList<>();
         String from = ofOthers(partnership, scope, except, part, values);
@@ -423,33 +417,52 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
       DueFilter dates,
       Instant now,
       long maximum) {
-    List<Object> values = new ArrayList<>();
-    Condition due =
+    List<Range> parts =
         dates.equals(DueFilter.all())
-            ? Condition.current(now)
-            : datedThenUndated(dates, now).stream().reduce(Condition::or).orElseThrow();
-    return sql.countUpTo(ofOthers(partnership, scope, except, due, values), values, maximum);
+            ? List.of(Range.ready(Condition.current(now)))
+            : datedThenUndated(dates, now);
+    long count = 0;
+    for (Range part : parts) {
+      if (count < maximum) {
+        List<Object> values = new ArrayList<>();
+        count +=
+            sql.countUpTo(
+                ofOthers(partnership, scope, except, part, values), values, maximum - count);
+      }
+    }
+    return count;
   }
 
-  private static List<Condition> datedThenUndated(DueFilter dates, Instant now) {
+  /** Some of the stored tasks, with the index that finds them without reading the rest. */
+  private record Range(String index, Condition condition) {
+    static Range ready(Condition condition) {
+      return new Range("open_task_ready", condition);
+    }
+  }
+
+  private static List<Range> datedThenUndated(DueFilter dates, Instant now) {
+    Range dated = Range.ready(due(dates, now));
     Condition undated = Condition.current(now).and("r.due_at is null");
     if (dates.equals(DueFilter.all())) {
-      return List.of(due(dates, now), undated);
+      return List.of(dated, Range.ready(undated));
     }
     return dates.orReplies()
-        ? List.of(due(dates, now), undated.and(IS_REPLY))
-        : List.of(due(dates, now));
+        ? List.of(dated, new Range("open_task_purpose", undated.and(IS_REPLY)))
+        : List.of(dated);
   }
 
   private static String ofOthers(
       PartnershipId partnership,
       AccessScope scope,
       Set<String> except,
-      Condition condition,
+      Range range,
       List<Object> values) {
     values.add(partnership.value());
-    return " from open_task r force index (open_task_ready) where r.partnership = ? and r.queued = false"
-        + condition
+    return " from open_task r force index ("
+        + range.index()
+        + ") where r.partnership = ? and r.queued = false"
+        + range
+            .condition()
             .and(
                 "(r.owes not in (" + Sql.placeholders(except) + ") or " + IS_REPLY + ")",
                 new TreeSet<>(except).toArray())
