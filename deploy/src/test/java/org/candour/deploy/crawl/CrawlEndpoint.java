@@ -29,6 +29,9 @@ record CrawlEndpoint(
     boolean open) {
   private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
 
+  /** The query parameters that are left out if they have no value: a cursor and a number. */
+  private static final Set<String> NEVER_EMPTY = Set.of("since", "version");
+
   /** A template for a request body. */
   interface BodyTemplate {
     /** The empty body. */
@@ -94,7 +97,7 @@ record CrawlEndpoint(
     List<String> asked = new ArrayList<>();
     for (String name : query) {
       String value = values.of(what, name);
-      if (!value.isEmpty() || !name.equals("since")) { // a cursor cannot be empty
+      if (!value.isEmpty() || !NEVER_EMPTY.contains(name)) {
         asked.add(name + "=" + encoded(value));
       }
     }

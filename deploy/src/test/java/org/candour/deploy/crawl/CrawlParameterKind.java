@@ -24,6 +24,7 @@ enum CrawlParameterKind {
           Map.entry("reference", OWN),
           Map.entry("cases", OWN),
           Map.entry("case", OWN),
+          Map.entry("duplicate", OWN),
           Map.entry("copies", OWN),
           Map.entry("meeting", OWN),
           Map.entry("item", OWN),

@@ -44,6 +44,15 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     if (what.equals("recordOnReviewDocument")) {
       needed.addAll(Set.of("version", "bodies", "closes")); // for the first value of `do`
     }
+    if (what.equals("commentOnReviewReport")) {
+      needed.add("closes"); // for the first value of `do`
+    }
+    if (what.equals("askAgencyQuestion")) {
+      needed.addAll(Set.of("text", "dueOn")); // only a request to search again may omit them
+    }
+    if (what.equals("addCaseReferral")) {
+      needed.add("duplicate"); // it needs either this or `referral`
+    }
     if (!parts.isEmpty()) {
       ObjectNode all = JSON.createObjectNode();
       parts.forEach(

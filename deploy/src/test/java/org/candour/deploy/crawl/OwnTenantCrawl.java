@@ -294,6 +294,15 @@ final class OwnTenantCrawl {
       return redirected("(/p/[^/]+/refer/.*)/you$", "$1/upload")
           .map(form -> new ScrapedForm(form.action(), form.fields(), form.from(), true));
     }
+    if (route.endsWith("/refer/{type}/{draft}/add")) {
+      return redirected("(/p/[^/]+/refer/.*)/you$", "$1/add");
+    }
+    if (route.endsWith("/{reference}/pause/end")) {
+      return redirected("/pause$", "/pause/end");
+    }
+    if (route.startsWith("/p/") && route.endsWith("/{review}/report/comments")) {
+      return redirected("(/reviews/[^/]+)/agencies$", "$1/report/comments");
+    }
     if (route.equals("/scrutiny/joint/{joint}")) {
       return redirected("(/scrutiny/joint/[^/]+)/conclusions$", "$1");
     }

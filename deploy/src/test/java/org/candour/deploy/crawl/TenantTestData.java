@@ -456,6 +456,19 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       all.put(operation + ":about", "children");
     }
     all.put("downloadEvidence:reason", "identifies-no-one");
+    all.put("/learning/evidence:about", "BOTH");
+    for (String date : List.of("/learning/evidence:from", "/learning/evidence:to")) {
+      all.put(date + "-day", "2");
+      all.put(date + "-month", "2");
+      all.put(date + "-year", "2027");
+    }
+    all.put("/questions:search", "");
+    all.put("askedBy", "The police");
+    all.put("position", "A few words.");
+    all.put("duplicate", file.path("reference").asText());
+    for (String where : List.of("getReviewReportComments", "/report/comments")) {
+      all.put(where + ":version", ""); // the latest copy, if any
+    }
     all.put("drawSample:to", TestClock.today().toString());
     all.put("size", "1");
     all.put("seed", "walked");
@@ -611,7 +624,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Names an agency's outstanding return, which only its own staff can see. */
   private static void aReturn(SetupScript story, Map<String, String> all) {
-    for (String where : List.of("Return", "/return", "-agencies", "importChronology")) {
+    for (String where :
+        List.of("Return", "/return", "-agencies", "importChronology", "getRequestLetter")) {
       all.put(where + ":step", story.returnStep());
       all.put(where + ":agency", story.respondent());
       all.put(where + ":agencies", story.respondent());
