@@ -173,6 +173,10 @@ final class Observations {
                   seen.put(
                       "request " + name,
                       List.of(request.text(), request.answers(), WordForm.of(request).paper())));
+      casework
+          .letters()
+          .request(user, locator)
+          .ifPresent(letter -> seen.put("request letter " + name, letter));
     }
   }
 

@@ -27,6 +27,7 @@ class ObservationsTest {
           "MinutesPaper",
           "ReceivedReturn",
           "ReportPaper",
+          "RequestLetter",
           "WordForm");
 
   /** Papers about a period or an audit, blank templates, and code that only lays out or redacts. */
@@ -36,6 +37,7 @@ class ObservationsTest {
           "BoardPaper",
           "Comparison",
           "DocumentTemplate",
+          "EvidencePaper",
           "NameRedactor",
           "PeriodReportPaper",
           "ScrutinyReport",
