@@ -21,6 +21,8 @@ class EqualSubjectsTest {
    */
   private static final Set<String> STORED_ENTRIES =
       Set.of(
+          "AgencyDisclosure",
+          "AgencySearches",
           "AssessmentFilter",
           "AssignmentNotifier",
           "CaseReferrals",
