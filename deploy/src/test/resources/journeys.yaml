@@ -67,7 +67,8 @@ journeys:
   mk-adult-review: { policy: mk-together, type: Rapid Review (adult), age: 45, answers: { ^The person concerned: An adult } }
   mk-domestic-homicide-review:
     { policy: mk-together, type: Rapid Review (domestic homicide), age: 45, choose once: [Resubmit],
-      answers: { ^The person concerned: An adult, ^The death: "Yes", caused the death: A relative } }
+      answers: { ^The person concerned: An adult, ^The death: "Yes", caused the death: A relative,
+                 Reason for not following: The Commissioner has been sent the final version. } }
   mk-learning-exercise: { policy: mk-together, type: Collaborative Learning Exercise, answers: { statutory review instead: "No" } }
   mk-death-in-care: { policy: mk-together, type: Notice of a death in care, answers: { looked after: "Yes" } }
   mk-single-agency-learning: { policy: mk-together, type: Single-agency learning }

@@ -35,6 +35,9 @@ record TaskFinder(CaseName name, URI home) {
     if (linkOn(visit.page(), turn).isEmpty()) {
       allTasks(visit.page()).ifPresent(visit::follow);
     }
+    if (linkOn(visit.page(), turn).isEmpty()) {
+      teamTasks(visit.page()).ifPresent(visit::follow);
+    }
     Element link =
         linkOn(visit.page(), turn)
             .orElseThrow(() -> new AssertionError("No link to " + turn + " on " + visit.page()));
@@ -45,15 +48,11 @@ record TaskFinder(CaseName name, URI home) {
   /** Returns the task whose page a person has been led to. Finding that out costs them nothing. */
   Optional<Turn> shownTo(Visit visit, List<Turn> turns) {
     Page here = visit.page();
-    if (isHome(here) || turns.stream().allMatch(turn -> linkOn(here, turn).isPresent())) {
+    if (isHome(here) || lists(here, turns)) {
       return Optional.empty();
     }
     Browser browser = visit.browser();
-    Page first = browser.open(home);
-    Page list =
-        turns.stream().allMatch(turn -> linkOn(first, turn).isPresent())
-            ? first
-            : allTasks(first).map(browser::use).orElse(first);
+    Page list = listOf(turns, browser);
     return turns.stream()
         .filter(
             turn ->
@@ -62,6 +61,24 @@ record TaskFinder(CaseName name, URI home) {
                     .filter(url -> here.isAt(url) || here.isAt(browser.open(url).url()))
                     .isPresent())
         .findFirst();
+  }
+
+  /** Returns the first list, from Home onwards, that has all of these tasks, or else the last. */
+  private Page listOf(List<Turn> turns, Browser browser) {
+    Page list = browser.open(home);
+    if (!lists(list, turns)) {
+      list = allTasks(list).map(browser::use).orElse(list);
+    }
+    return lists(list, turns) ? list : teamTasks(list).map(browser::use).orElse(list);
+  }
+
+  private boolean lists(Page page, List<Turn> turns) {
+    return turns.stream().allMatch(turn -> linkOn(page, turn).isPresent());
+  }
+
+  /** The unit's tasks are the lead officer's own. A colleague finds them in the team's list. */
+  private static Optional<Element> teamTasks(Page page) {
+    return page.shown("a[href]").stream().filter(link -> link.text().equals("Team")).findFirst();
   }
 
   private static Optional<Element> allTasks(Page page) {
