@@ -129,9 +129,10 @@ final class Case {
     Turn turn = ledTo.orElse(own.isEmpty() ? turns.get(0) : own.get(0));
     Visit work = takeUp(turn, !own.isEmpty());
 
-    // An emailed link may be the task's own page.
+    // An emailed link may be the task's own page, and so may the page after a declaration.
+    boolean atRequest = turn.fromAnAgency() && work.page().link("Start").isPresent();
     boolean there =
-        own.isEmpty()
+        (own.isEmpty() || (ledTo.isEmpty() && atRequest))
             ? !TaskFinder.isHome(work.page()) && finder.linkOn(work.page(), turn).isEmpty()
             : ledTo.isPresent();
     URI link = there ? work.page().url() : finder.open(work, turn);
