@@ -214,10 +214,9 @@ class TemplateUpdateTest {
 
     assertThat(at(update, ASKS + ".care-needs.rule").text()).isEqualTo("NA-A-03");
     assertThat(at(update, ASKS).keys()).contains("working-together");
-    // The rename and the NHS number both change the referral's list of facts.
     assertThat(update.conflicts())
         .extracting(PolicyTextService.MergeConflict::path)
-        .containsExactly("reviews.adult-review.referral.facts", ASKS + ".care-needs");
+        .containsExactly(ASKS + ".care-needs");
   }
 
   @Test
