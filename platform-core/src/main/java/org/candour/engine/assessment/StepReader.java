@@ -428,10 +428,11 @@ public final class StepReader {
   /** Closes an outstanding step once the decision that it was needed for has been made. */
   private StepStatus unlessOvertaken(StepStatus status) {
     Step step = status.step();
-    if (status.isDone() || overtakingDecision(step).isEmpty()) {
+    Optional<StepStatus> decision = status.isDone() ? Optional.empty() : overtakingDecision(step);
+    if (decision.isEmpty()) {
       return status;
     }
-    Optional<StepStatus.Skip> skip = skipOf(step);
+    Optional<StepStatus.Skip> skip = skipOf(step, decision.get());
     Reason reason =
         Reason.of(
             step.rule(),
@@ -448,28 +449,27 @@ public final class StepReader {
     return ended.withSkip(skip);
   }
 
-  private Optional<StepStatus.Skip> skipOf(Step step) {
-    return overtakingDecision(step).stream()
-        .flatMap(this::sinceLastSentBack)
-        .filter(
-            known ->
-                known.event() instanceof DecisionEvent made && made.skipped().contains(step.id()))
-        .reduce((earlier, later) -> later)
-        .map(
-            known ->
-                new StepStatus.Skip(
-                    known.sequence(),
-                    known.event().answers().containsKey(SkipReason.keyOf(step.id()))));
-  }
-
-  /** Returns each time that a decision was made with no work reopened since, oldest first. */
-  private Stream<KnownEntry> sinceLastSentBack(StepStatus decision) {
+  /** Returns the last time that the decision skipped a step, unless work was reopened since. */
+  private Optional<StepStatus.Skip> skipOf(Step step, StepStatus decision) {
     String id = decision.step().id();
     long latest = decision.sequence().orElse(0L);
-    return Stream.concat(
-        review.of(id).stream()
-            .filter(known -> known.sequence() < latest && !isSentBack(id, known.sequence())),
-        decision.sequence().flatMap(index.journal()::find).stream());
+    Optional<KnownEntry> last = index.journal().find(latest).filter(known -> skips(known, step));
+    if (last.isEmpty()) {
+      for (KnownEntry known : review.of(id)) {
+        if (known.sequence() < latest && skips(known, step) && !isSentBack(id, known.sequence())) {
+          last = Optional.of(known);
+        }
+      }
+    }
+    return last.map(
+        known ->
+            new StepStatus.Skip(
+                known.sequence(),
+                known.event().answers().containsKey(SkipReason.keyOf(step.id()))));
+  }
+
+  private static boolean skips(KnownEntry known, Step step) {
+    return known.event() instanceof DecisionEvent made && made.skipped().contains(step.id());
   }
 
   private boolean isSentBack(String decision, long after) {
