@@ -208,7 +208,7 @@ class ReturnRequestsTest {
         .contains(owner)
         .matches(owners -> owners.contains("Northshire Police") == agencyIsLate);
     String paper = done(late.casework().boardOverview().paperWith(ann, "")).toString();
-    assertThat(paper).contains("1 of 1 agency return");
+    assertThat(paper).contains("Of 1 agency return that came in or fell due, 1 was late");
     assertThat(paper.contains("waiting for a return from Northshire Police"))
         .isEqualTo(agencyIsLate);
     assertThat(paper.substring(paper.indexOf("Late or never sent")).contains("Northshire Police"))
