@@ -38,7 +38,7 @@ final class Case {
   /** The visitor who has referred the case, until they join the partnership. */
   private Optional<String> referrer = Optional.empty();
 
-  /** Whoever has just accepted an invitation, and has yet to do anything. */
+  /** The person who has just accepted an invitation and has not yet started a task. */
   private String newcomer = "";
 
   /**

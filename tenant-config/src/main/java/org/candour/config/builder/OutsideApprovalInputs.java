@@ -108,7 +108,7 @@ final class OutsideApprovalInputs extends TypeInputs {
     place.publishers(signed.document()).forEach(publisher -> order.require(publisher, path.key()));
   }
 
-  /** The document goes to whoever replies, so the names that the form wrote change too. */
+  /** The body that replies also receives the document, so the generated names change too. */
   private void readdress(
       PolicyDocument document, PolicyPath path, OutsideApproval approval, String body) {
     PolicyNode reply = document.open(path);

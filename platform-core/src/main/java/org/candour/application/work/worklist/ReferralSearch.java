@@ -24,7 +24,7 @@ record ReferralSearch(String reference) {
         .map(ReferralSearch::new);
   }
 
-  /** Returns the ids of the cases that may hold it, whoever may read it. */
+  /** Returns the ids of the cases that may match, without checking who may read them. */
   List<String> candidates(RequestContext request) {
     return request
         .tx()
