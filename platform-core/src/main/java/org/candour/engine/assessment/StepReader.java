@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
-import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.pathway.DecisionOption;
-import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.OutcomeEffect;
 import org.candour.domain.pathway.OutsideApproval;
@@ -21,10 +19,8 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimitShape;
-import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.WorkingCalendar;
@@ -427,66 +423,11 @@ public final class StepReader {
 
   /** Closes an outstanding step once the decision that it was needed for has been made. */
   private StepStatus unlessOvertaken(StepStatus status) {
-    Step step = status.step();
-    Optional<StepStatus> decision = status.isDone() ? Optional.empty() : overtakingDecision(step);
-    if (decision.isEmpty()) {
-      return status;
-    }
-    Optional<StepStatus.Skip> skip = skipOf(step, decision.get());
-    Reason reason =
-        Reason.of(
-            step.rule(),
-            "step",
-            skip.filter(skipped -> !skipped.hasReason()).isPresent()
-                ? "“" + new SkipReason(step).work() + "” was not done before the decision was made."
-                : "“"
-                    + step.taskName()
-                    + "” is no longer needed because the decision has been made.");
-    StepStatus ended =
-        status.state() == State.OPEN
-            ? status.asOvertaken(reason)
-            : StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(reason));
-    return ended.withSkip(skip);
-  }
-
-  /** Returns the last time that the decision skipped a step, unless work was reopened since. */
-  private Optional<StepStatus.Skip> skipOf(Step step, StepStatus decision) {
-    String id = decision.step().id();
-    long latest = decision.sequence().orElse(0L);
-    Optional<KnownEntry> last = index.journal().find(latest).filter(known -> skips(known, step));
-    if (last.isEmpty()) {
-      for (KnownEntry known : review.of(id)) {
-        if (known.sequence() < latest && skips(known, step) && !isSentBack(id, known.sequence())) {
-          last = Optional.of(known);
-        }
-      }
-    }
-    return last.map(
-        known ->
-            new StepStatus.Skip(
-                known.sequence(),
-                known.event().answers().containsKey(SkipReason.keyOf(step.id()))));
-  }
-
-  private static boolean skips(KnownEntry known, Step step) {
-    return known.event() instanceof DecisionEvent made && made.skipped().contains(step.id());
-  }
-
-  private boolean isSentBack(String decision, long after) {
-    return index
-        .journal()
-        .active()
-        .anyMatch(
-            known ->
-                known.sequence() > after
-                    && known.event() instanceof DecisionEvent.EndorsementGiven given
-                    && given.review().equals(review.id())
-                    && type.step(given.step()).orElse(null) instanceof Step.Endorsement check
-                    && check.of().equals(decision)
-                    && check
-                        .outcome(given.outcome())
-                        .filter(outcome -> outcome.effect() == EndorsementOutcome.Effect.RETURNS)
-                        .isPresent());
+    Optional<StepStatus> decision =
+        status.isDone() ? Optional.empty() : overtakingDecision(status.step());
+    return decision.isEmpty()
+        ? status
+        : new OvertakenSteps(type, review, index).close(status, decision.get());
   }
 
   /** Booking a meeting, or sending its papers, has no purpose once its decision is made. */
