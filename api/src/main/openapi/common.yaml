@@ -749,6 +749,7 @@ components:
             - agreed
             - record-answered
             - sitting-called-off
+            - sitting-deferred
             - case-set-aside
             - case-passed-on
             - referral-taken-on
@@ -802,6 +803,8 @@ components:
             - chair-taken
             - interest-declared
             - item-concluded
+            - item-deferred
+            - item-removed
             - duty-done
             - person-named
             - person-invited

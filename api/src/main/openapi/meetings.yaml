@@ -868,7 +868,7 @@ components:
         matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     ItemOutcome:
       type: string
-      enum: [noted, deferred, referred, removed]
+      enum: [noted, agreed, deferred, referred, removed]
     UpcomingBusiness:
       x-record: org.candour.api.meetings.business.UpcomingBusinessResource$UpcomingResponse
       properties:
@@ -911,6 +911,8 @@ components:
         - $ref: "#/components/schemas/MoveMeeting"
         - $ref: "#/components/schemas/ChangeMeeting"
         - $ref: "#/components/schemas/MoveItem"
+        - $ref: "#/components/schemas/RemoveItem"
+        - $ref: "#/components/schemas/DeferItem"
         - $ref: "#/components/schemas/CallOffMeeting"
         - $ref: "#/components/schemas/SetJoiningLink"
         - $ref: "#/components/schemas/SetMeetingDetails"
@@ -932,6 +934,8 @@ components:
           move-meeting: "#/components/schemas/MoveMeeting"
           change-meeting: "#/components/schemas/ChangeMeeting"
           move-item: "#/components/schemas/MoveItem"
+          remove-item: "#/components/schemas/RemoveItem"
+          defer-item: "#/components/schemas/DeferItem"
           call-off-meeting: "#/components/schemas/CallOffMeeting"
           set-joining-link: "#/components/schemas/SetJoiningLink"
           set-meeting-details: "#/components/schemas/SetMeetingDetails"
@@ -989,7 +993,7 @@ components:
             review: { type: string, maxLength: 200 }
             step: { type: string, maxLength: 200 }
     MoveMeeting:
-      description: Reschedules the meeting, with everything planned for it.
+      description: Reschedules the meeting, with everything planned for it. For the business unit or the chair.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -998,7 +1002,7 @@ components:
             do: { type: string, enum: [move-meeting] }
             startsAt: { $ref: "#/components/schemas/GivenWhen" }
     CallOffMeeting:
-      description: Cancels the meeting, and the plans that depend on it.
+      description: Cancels the meeting, and the plans that depend on it. For the business unit or the chair.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -1122,6 +1126,28 @@ components:
             do: { type: string, enum: [invite] }
             item: { type: string, maxLength: 200 }
             person: { type: string, minLength: 1, maxLength: 80 }
+    RemoveItem:
+      description: |
+        Takes a case off the agenda, until its item has an outcome. Packs that were sent keep its papers. For the business
+        unit or the chair.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item]
+          properties:
+            do: { type: string, enum: [remove-item] }
+            item: { type: string, maxLength: 200 }
+    DeferItem:
+      description: |
+        Records that a meeting that has started left a case for another meeting. The item's `concluded` is then
+        `deferred to another meeting`. For the business unit or the chair.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, item]
+          properties:
+            do: { type: string, enum: [defer-item] }
+            item: { type: string, maxLength: 200 }
     EndInvitation:
       description: Withdraws an invitation to an item.
       allOf:
@@ -1193,6 +1219,16 @@ components:
       additionalProperties: false
       properties:
         answers: { $ref: "#/components/schemas/AnswerMap" }
+        cases:
+          description: Answers of yes or no that differ between the cases on the agenda. Each overrides `answers` for its case.
+          type: array
+          items:
+            type: object
+            required: [reference]
+            additionalProperties: false
+            properties:
+              reference: { type: string, maxLength: 200 }
+              answers: { $ref: "#/components/schemas/AnswerMap" }
     PackDispatch:
       x-record: org.candour.api.meetings.packs.PackDispatchResponse
       properties:

@@ -133,7 +133,7 @@ class CaseEntryDescriptionsTest {
       29 Agreed: an extension for “Return what you hold”, until 1 April 2026 | Individual agreement \
       by one member.
       30 Meeting record in entry 12: “I did not attend”
-      31 Meeting cancelled: What happens next | Review Panel.
+      31 Booking cancelled: What happens next | Review Panel.
       32 Opened by mistake | The correct case is NS-2.
       33 Contact for Northshire Police: Mo Field
       34 No longer represents Northshire Police: Mo Field

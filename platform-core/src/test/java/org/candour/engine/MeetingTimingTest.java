@@ -97,7 +97,7 @@ class MeetingTimingTest {
   @Nested
   class Moved {
     private final MeetingScenario later =
-        ahead.by(PeopleFixtures.NURSE).records(moved("Thu 12 Mar 2026 10:00"));
+        ahead.by(PeopleFixtures.MANAGER).records(moved("Thu 12 Mar 2026 10:00"));
 
     @Test
     void it_is_at_the_time_set_last() {

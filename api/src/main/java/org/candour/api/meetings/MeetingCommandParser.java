@@ -38,6 +38,10 @@ public final class MeetingCommandParser {
           Map.entry("move-meeting", MeetingCommandParser::move),
           Map.entry("change-meeting", MeetingCommandParser::change),
           Map.entry("move-item", MeetingCommandParser::moveItem),
+          Map.entry(
+              "remove-item", (json, framework) -> new AgendaCommand.RemoveItem(json.text("item"))),
+          Map.entry(
+              "defer-item", (json, framework) -> new AgendaCommand.DeferItem(json.text("item"))),
           Map.entry("call-off-meeting", MeetingCommandParser::callOff),
           Map.entry("set-joining-link", MeetingCommandParser::link),
           Map.entry("set-meeting-details", MeetingCommandParser::details),

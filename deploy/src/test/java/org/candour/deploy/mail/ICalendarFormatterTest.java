@@ -40,7 +40,9 @@ class ICalendarFormatterTest {
         starts,
         MeetingMode.REMOTE,
         "Review Panel",
-        new MeetingDetails("", place, Optional.of(90)));
+        new MeetingDetails("", place, Optional.of(90)),
+        Optional.empty(),
+        Invitation.Reply.NEEDED);
   }
 
   private static String text(Invitation meeting, String name, String address) {

@@ -108,9 +108,9 @@ class SmtpConnectionTest {
         MeetingMode.REMOTE,
         "Review Panel; for the learning, and the safeguarding, of children and of adults at risk",
         new MeetingDetails(
-            "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80),
-            "",
-            Optional.of(90)));
+            "https://video.example.org/join?panel=1,2&word=" + "a".repeat(80), "", Optional.of(90)),
+        Optional.empty(),
+        Invitation.Reply.NEEDED);
   }
 
   /** Sends the email and returns what an unencrypted mail server received. */

@@ -96,7 +96,7 @@ class PanelMemberIT extends AbstractUserStory {
   }
 
   private void comesAfterAll(StoryUser susan, String meeting, VEvent invited) throws Exception {
-    ReceivedEmail changed = mailTo("susan-bright", "Updated: ", path(meeting));
+    ReceivedEmail changed = mailTo("susan-bright", "Moved: ", path(meeting));
     VEvent event = changed.calendar().orElseThrow().getEvents().get(0);
     assertEquals(invited.getUid().getValue(), event.getUid().getValue());
     assertTrue(event.getSequence().getValue() > invited.getSequence().getValue());

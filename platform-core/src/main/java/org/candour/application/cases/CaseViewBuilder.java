@@ -205,7 +205,7 @@ public record CaseViewBuilder(RequestContext request) {
             .noneMatch(entry -> entry.event() instanceof ProgressEvent.DecisionScheduled)
         ? Stream.empty()
         : request.tx().meetings().ofCase(partnership(), id).stream()
-            .filter(row -> !row.meeting().cancelled())
+            .filter(row -> !row.meeting().cancelled() && !row.item().isRemoved())
             .map(row -> link(row, journal))
             .filter(
                 link ->

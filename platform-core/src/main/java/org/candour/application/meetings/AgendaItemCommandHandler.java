@@ -10,6 +10,7 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingItemRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -72,6 +73,42 @@ record AgendaItemCommandHandler(
     work.saveMeeting(status.meeting(), status.startsAt(), "called", status.items().size() + 1);
     work.saveItem(status.meeting(), item, row.id(), listItem.review(), listItem.step(), "listed");
     return after;
+  }
+
+  PartnershipData.StoredJournal remove(AgendaCommand.RemoveItem command) {
+    ItemStanding item = item(command.item());
+    PartnershipData.StoredJournal after =
+        endBooking(
+            item,
+            new AgendaEvent.ItemRemoved(status.meeting(), item.item()),
+            new ProgressEvent.DecisionUnscheduled(
+                item.review(), item.step(), work.body(), status.meeting(), item.item()));
+    work.saveMeeting(status.meeting(), status.startsAt(), "called", status.items().size() - 1);
+    work.saveItem(status.meeting(), item, MeetingItemRow.REMOVED);
+    return after;
+  }
+
+  PartnershipData.StoredJournal defer(AgendaCommand.DeferItem command) {
+    ItemStanding item = item(command.item());
+    PartnershipData.StoredJournal after =
+        endBooking(
+            item,
+            new AgendaEvent.ItemDeferred(status.meeting(), item.item()),
+            new ProgressEvent.DecisionDeferred(
+                item.review(), item.step(), work.body(), status.meeting(), item.item()));
+    work.saveItem(status.meeting(), item, "deferred");
+    return after;
+  }
+
+  /** A case that has been closed accepts no entry, but its item must still be able to go. */
+  private PartnershipData.StoredJournal endBooking(
+      ItemStanding item, AgendaEvent inBody, ProgressEvent.BookingEnded inCase) {
+    List<JournalEntry> entries = work.accept(bodyFile, journal, inBody);
+    CaseRow row = work.caseOf(item);
+    PartnershipData.StoredJournal ofCase = caseJournal(row);
+    return currentAssessment(row, ofCase).closure().isPresent()
+        ? work.append(journal, entries)
+        : appendToBoth(row, ofCase, inCase, journal, entries);
   }
 
   /** Appends to the case and to the body, in subject id order. */

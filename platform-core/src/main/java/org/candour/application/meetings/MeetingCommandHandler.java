@@ -250,6 +250,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (command instanceof AgendaCommand.ListItem listItem) {
       return withInvitationsUpdated(items.list(listItem), meeting);
     }
+    if (command instanceof AgendaCommand.RemoveItem removeItem) {
+      return withInvitationsUpdated(items.remove(removeItem), meeting);
+    }
+    if (command instanceof AgendaCommand.DeferItem deferItem) {
+      return new UpdatedMeeting(items.defer(deferItem), meeting);
+    }
     if (command instanceof AgendaCommand.DecideItem decideItem) {
       return new UpdatedMeeting(items.decide(decideItem), meeting);
     }
@@ -304,6 +310,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
   }
 
   private static Optional<String> item(MeetingCommand command) {
+    if (command instanceof AgendaCommand.RemoveItem removeItem) {
+      return Optional.of(removeItem.item());
+    }
+    if (command instanceof AgendaCommand.DeferItem deferItem) {
+      return Optional.of(deferItem.item());
+    }
     if (command instanceof AgendaCommand.DecideItem decideItem) {
       return Optional.of(decideItem.item());
     }

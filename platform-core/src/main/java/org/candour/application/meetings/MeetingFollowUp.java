@@ -88,7 +88,10 @@ record MeetingFollowUp(MeetingCommandHandler work) {
     status(updated)
         .filter(MeetingStatus::attended)
         .ifPresent(
-            meeting -> meeting.items().forEach(item -> completeDuties(item, meeting.startsAt())));
+            meeting ->
+                meeting.items().stream()
+                    .filter(item -> !item.isDeferred())
+                    .forEach(item -> completeDuties(item, meeting.startsAt())));
   }
 
   private void completeDuties(MeetingStatus.ItemStanding item, EventTime held) {

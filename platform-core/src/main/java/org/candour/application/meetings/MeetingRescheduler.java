@@ -14,6 +14,8 @@ import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.duties.RecurringDutyCalculator;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.messaging.mail.ChairChangeNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -86,6 +88,7 @@ record MeetingRescheduler(
                     item.item(),
                     moveMeeting.startsAt(),
                     Map.of()));
+    tellBusinessUnit(after);
     return updateProjections(after, moveMeeting.startsAt(), "called");
   }
 
@@ -99,7 +102,16 @@ record MeetingRescheduler(
                     item.review(), item.step(), work.body(), status.meeting(), item.item()));
     undecidedItems()
         .forEach(item -> work.saveItem(status.meeting(), item, MeetingService.CALLED_OFF));
+    tellBusinessUnit(after);
     return updateProjections(after, status.startsAt(), MeetingService.CALLED_OFF);
+  }
+
+  private void tellBusinessUnit(PartnershipData.StoredJournal after) {
+    new ChairChangeNotifier(MailEnqueuer.of(work.change().request()))
+        .enqueue(
+            work.body(),
+            status.meeting(),
+            after.entries().get(journal.entries().size()).sequence());
   }
 
   private PartnershipData.StoredJournal updateProjections(

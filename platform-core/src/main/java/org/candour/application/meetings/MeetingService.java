@@ -20,6 +20,9 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.messaging.mail.ChairChangeNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.PersonToTell;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
@@ -192,6 +195,19 @@ public record MeetingService(CommandRunner runner, QueryRunner queries) {
   /** Returns warnings about a candidate date for a meeting that has no cases yet. */
   public List<String> dateWarnings(TenantUser user, LocalDate day) {
     return queries.read(user, request -> new MeetingDateAdvisor(request).of(day)).orElse(List.of());
+  }
+
+  /** Returns whom moving or cancelling a meeting tells, if the viewer may do either. */
+  public List<PersonToTell> toTell(MeetingView view) {
+    return view.permissions().canChange()
+        ? queries
+            .read(
+                view.caller().user(),
+                request ->
+                    new ChairChangeNotifier(MailEnqueuer.of(request))
+                        .toTell(view.status().body(), view.status().meeting()))
+            .orElse(List.of())
+        : List.of();
   }
 
   /** Returns a body's vacancies today. */

@@ -19,6 +19,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.meetings.AgendaOrder;
+import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingStatus;
@@ -65,12 +66,14 @@ public record MeetingView(
    * @param subjects the name of the person whom an item is about, by item id, if the viewer may see
    *     it
    * @param outcomeWarnings why a recorded outcome cannot be relied on, by item id
+   * @param conflicts who is expected but has a conflict of interest, by item id
    */
   public record CaseItems(
       Map<String, CaseLabel> byCase,
       Map<String, CaseLabel> byItem,
       Map<String, String> subjects,
-      Map<String, List<String>> outcomeWarnings) {}
+      Map<String, List<String>> outcomeWarnings,
+      Map<String, ConflictOutlook> conflicts) {}
 
   /**
    * The meeting's status under the body's general rules, apart from any item.
@@ -86,8 +89,19 @@ public record MeetingView(
    *
    * @param canManage whether they administer or scrutinise the body's meetings
    * @param canChange whether they may reschedule or cancel the meeting
+   * @param leads whether they are in the business unit or are the chair
    */
-  public record Permissions(boolean canManage, boolean canChange, boolean canSeeFiles) {}
+  public record Permissions(
+      boolean canManage, boolean canChange, boolean canSeeFiles, boolean leads) {}
+
+  /** Whether the viewer may take a case off the agenda or, once the meeting has begun, defer it. */
+  public boolean canTakeOff(MeetingStatus.ItemStanding item) {
+    return permissions.leads()
+        && !caller.closed()
+        && !status.cancelled()
+        && item.concluded().isEmpty()
+        && label(item).filter(CaseLabel::opens).isPresent();
+  }
 
   /** Whether the viewer may record the attendance and the chair. */
   public boolean canRecordAttendance() {

@@ -3,6 +3,7 @@ package org.candour.application.meetings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,8 +53,10 @@ import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
+import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.Invitees;
 import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingChairs;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.MeetingStatus;
@@ -73,7 +76,17 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Returns the meeting with only the items visible to the caller. */
   Optional<MeetingView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
-    BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
+    return of(body, meeting, journal, Instant.MAX);
+  }
+
+  /** The same, with any case that was taken off the agenda after an instant. */
+  Optional<MeetingView> of(
+      String body, String meeting, PartnershipData.StoredJournal journal, Instant removalsUntil) {
+    BodyFile bodyFile =
+        request
+            .data()
+            .bodyFile(body, journal, Optional.of(meeting), request.now())
+            .withRemovalsUntil(removalsUntil);
     return Engine.assess(bodyFile, meeting, request.now())
         .flatMap(
             whole ->
@@ -116,6 +129,17 @@ record MeetingViewBuilder(RequestContext request) {
     return administers(whole)
         && whole.items().stream().allMatch(request::considers)
         && unseen(whole, bodyFile).isEmpty();
+  }
+
+  /** A meeting's files may still mention a case that has been taken off its agenda. */
+  private MeetingStatus withRemovedCases(MeetingStatus whole, BodyFile bodyFile) {
+    return bodyFile
+            .journal()
+            .active(AgendaEvent.ItemRemoved.class)
+            .anyMatch(removed -> removed.meeting().equals(whole.meeting()))
+        ? Engine.assess(bodyFile.withRemovalsUntil(Instant.MIN), whole.meeting(), request.now())
+            .orElse(whole)
+        : whole;
   }
 
   /**
@@ -165,7 +189,7 @@ record MeetingViewBuilder(RequestContext request) {
       MeetingStatus whole,
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
-    boolean files = seesFiles(whole, bodyFile);
+    boolean files = seesFiles(withRemovedCases(whole, bodyFile), bodyFile);
     List<Invitee> expected = expected(whole, bodyFile);
     AgendaOrder order = AgendaOrder.of(BusinessAgenda.of(bodyFile), whole);
     MeetingStatus visible = whole.only(new AgendaItemVisibility(request).items(whole));
@@ -189,7 +213,8 @@ record MeetingViewBuilder(RequestContext request) {
             byCase,
             labels,
             subjects(status, bodyFile),
-            new ItemOutcomeWarnings(request, status).all()),
+            new ItemOutcomeWarnings(request, status).all(),
+            conflicts(status, bodyFile)),
         names,
         new BodyVisibility(request.person(), administers(status))
             .history(journal.entries(), entry -> isVisible(entry, status)),
@@ -201,7 +226,8 @@ record MeetingViewBuilder(RequestContext request) {
             ? MeetingDetails.of(status.meeting(), journal.entries())
             : MeetingDetails.NONE,
         general(status, bodyFile),
-        new MeetingView.Permissions(administers(status), canChange(status, bodyFile), files));
+        new MeetingView.Permissions(
+            administers(status), canChange(status, bodyFile), files, leads(whole, bodyFile)));
   }
 
   private MeetingView.GeneralRules general(MeetingStatus status, BodyFile bodyFile) {
@@ -223,6 +249,25 @@ record MeetingViewBuilder(RequestContext request) {
       }
     }
     return subjects;
+  }
+
+  private boolean leads(MeetingStatus whole, BodyFile bodyFile) {
+    return request.caller().inBusinessUnit()
+        || new MeetingChairs(bodyFile, whole).includes(request.person(), request.now());
+  }
+
+  /** Only the business unit is told who has a conflict, until attendance shows the real quorum. */
+  private Map<String, ConflictOutlook> conflicts(MeetingStatus status, BodyFile bodyFile) {
+    Map<String, ConflictOutlook> byItem = new HashMap<>();
+    if (request.caller().inBusinessUnit() && !status.attended() && !status.cancelled()) {
+      for (ItemStanding item : status.items()) {
+        if (item.concluded().isEmpty() && request.reads(item.caseId(), item.review())) {
+          ConflictOutlook.of(bodyFile, status, item)
+              .ifPresent(outlook -> byItem.put(item.item(), outlook));
+        }
+      }
+    }
+    return byItem;
   }
 
   /** Returns whether the engine would accept a cancellation from the caller now. */
@@ -251,7 +296,8 @@ record MeetingViewBuilder(RequestContext request) {
         .map(
             item ->
                 status.item(item).isPresent()
-                    && (!(entry.event() instanceof AgendaEvent.ItemConcluded)
+                    && (!(entry.event() instanceof AgendaEvent.ItemConcluded
+                            || entry.event() instanceof AgendaEvent.ItemDeferred)
                         || status
                             .item(item)
                             .flatMap(ItemStanding::concluded)

@@ -18,8 +18,13 @@ public record MeetingViewLoader(RequestContext request) {
 
   /** Returns the meeting as the caller may see it, or empty if it does not exist. */
   public Optional<MeetingView> of(String body, String meeting) {
+    return of(body, meeting, Instant.MAX);
+  }
+
+  /** The same, with any case that was taken off the agenda after an instant. */
+  public Optional<MeetingView> of(String body, String meeting, Instant removalsUntil) {
     PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
-    return new MeetingViewBuilder(request).of(body, meeting, journal);
+    return new MeetingViewBuilder(request).of(body, meeting, journal, removalsUntil);
   }
 
   /**
@@ -35,7 +40,7 @@ public record MeetingViewLoader(RequestContext request) {
         view.status().items().stream()
             .map(MeetingStatus.ItemStanding::item)
             .collect(Collectors.toSet());
-    return Engine.assess(bodyFile, meeting, at)
+    return Engine.assess(bodyFile.withRemovalsUntil(at), meeting, at)
         .map(status -> status.only(visible).withholding(visible));
   }
 }

@@ -125,6 +125,26 @@ public record Field(
         means);
   }
 
+  /** Returns a copy under another id and label, for asking it more than once on a form. */
+  public Field renamed(String otherId, String otherLabel) {
+    return new Field(
+        otherId,
+        otherLabel,
+        hint,
+        kind,
+        options,
+        personal,
+        none,
+        open,
+        parts,
+        allowsFuture,
+        maxRows,
+        notBefore,
+        factRules,
+        means,
+        guess);
+  }
+
   /** Returns a copy with the settings that only a fact has. */
   public Field asFact(boolean allowsFuture, Optional<String> notBefore, FactRules rules) {
     return new Field(

@@ -87,6 +87,11 @@ public record PathwayQuestion(
     return with(sized, rule, replacedBy);
   }
 
+  /** Returns a copy under another id and label, for asking it more than once on a form. */
+  public PathwayQuestion renamed(String id, String label) {
+    return with(field.renamed(id, label), rule, replacedBy);
+  }
+
   /** Returns a copy that forms no longer ask. */
   public PathwayQuestion replacedBy(Replacement replacement) {
     return with(field, rule, Optional.of(replacement));

@@ -29,4 +29,12 @@ public sealed interface AgendaEvent extends JournalEvent {
   /** An item was decided or escalated. The details are in the case's journal. */
   @Stored("item-concluded")
   record ItemConcluded(String meeting, String item, String option) implements AgendaEvent {}
+
+  /** A case was taken off the agenda before the meeting considered it. */
+  @Stored("item-removed")
+  record ItemRemoved(String meeting, String item) implements AgendaEvent {}
+
+  /** The meeting left a case for another meeting. It stays on this agenda, and in the minutes. */
+  @Stored("item-deferred")
+  record ItemDeferred(String meeting, String item) implements AgendaEvent {}
 }

@@ -50,6 +50,8 @@ public sealed interface BusinessEvent extends JournalEvent {
   /** What a meeting did with an item, other than vote on it. */
   enum ItemOutcome {
     NOTED,
+    /** The meeting agreed to it without a formal motion. */
+    AGREED,
     DEFERRED,
     REFERRED,
     REMOVED

@@ -109,8 +109,20 @@ public sealed interface ProgressEvent extends StepEvent {
     }
   }
 
+  /** Ends a decision's place at a meeting, so that it needs another. */
+  sealed interface BookingEnded extends ProgressEvent {
+    String meeting();
+
+    String item();
+  }
+
+  /** The meeting was held, and left this decision for another. Its booking still counts as made. */
+  @Stored("sitting-deferred")
+  record DecisionDeferred(String review, String step, String body, String meeting, String item)
+      implements BookingEnded {}
+
   /** A meeting scheduled for this decision will no longer take it, which cancels the plan. */
   @Stored("sitting-called-off")
   record DecisionUnscheduled(String review, String step, String body, String meeting, String item)
-      implements ProgressEvent {}
+      implements BookingEnded {}
 }

@@ -137,7 +137,9 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(AgendaEvent.InvitationEnded.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
     row(AgendaEvent.InvitedToItem.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
     row(AgendaEvent.ItemConcluded.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
+    row(AgendaEvent.ItemDeferred.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
     row(AgendaEvent.ItemListed.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
+    row(AgendaEvent.ItemRemoved.class, AGENDA_ITEM, NO_TEXT, ORIGINAL);
     row(AppointmentEvent.Appointed.class, AUDITORS, CONFINED, ORIGINAL);
     row(AppointmentEvent.AppointmentEnded.class, AUDITORS, CONFINED, ORIGINAL);
     row(AttendanceEvent.Arrived.class, MEETING, NO_TEXT, ORIGINAL);
@@ -269,6 +271,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(ProgressEvent.NoticeSent.class, TASK, NO_TEXT, ORIGINAL);
     row(ProgressEvent.PackSent.class, TASK, NO_TEXT, ORIGINAL);
     row(ProgressEvent.DecisionUnscheduled.class, DELIBERATION, NO_TEXT, ORIGINAL);
+    row(ProgressEvent.DecisionDeferred.class, DELIBERATION, NO_TEXT, ORIGINAL);
     row(ProgressEvent.DecisionScheduled.class, DELIBERATION, SHARED_IN_MATTER, ORIGINAL);
     row(ProgressEvent.StepDone.class, TASK, SHARED_IN_MATTER, ORIGINAL);
     row(ProposalEvent.ActionProposed.class, REVIEW, SHARED, MAY_QUOTE);

@@ -27,6 +27,7 @@ import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.DelayEvent;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
@@ -565,7 +566,7 @@ public final class ReviewJournalIndex {
     Optional<Planned> latest = Optional.empty();
     for (KnownEntry known : of(step)) {
       Optional<Planned> plan = plan(known);
-      if (plan.isPresent() && !isCalledOff(known)) {
+      if (plan.isPresent() && !isEndedBy(ProgressEvent.BookingEnded.class, known)) {
         latest = plan;
       }
     }
@@ -581,12 +582,17 @@ public final class ReviewJournalIndex {
 
   /** Returns whether the entry schedules a meeting that was later cancelled. */
   private boolean isCalledOff(KnownEntry known) {
+    return isEndedBy(DecisionUnscheduled.class, known);
+  }
+
+  private boolean isEndedBy(Class<? extends ProgressEvent.BookingEnded> ending, KnownEntry known) {
     return known.event() instanceof DecisionScheduled sittingPlanned
         && of(sittingPlanned.step()).stream()
             .filter(later -> later.sequence() > known.sequence())
             .anyMatch(
                 later ->
-                    later.event() instanceof DecisionUnscheduled off
+                    later.event() instanceof ProgressEvent.BookingEnded off
+                        && ending.isInstance(off)
                         && off.meeting().equals(sittingPlanned.meeting())
                         && off.item().equals(sittingPlanned.item()));
   }

@@ -119,6 +119,7 @@ public record Correctability(JournalEvent event, Assessment assessment) {
           ProgressEvent.NoticeSent.class,
           ProgressEvent.PackSent.class,
           ProgressEvent.DecisionUnscheduled.class,
+          ProgressEvent.DecisionDeferred.class,
           ProgressEvent.DecisionScheduled.class,
           ProgressEvent.StepDone.class,
           QuestionEvent.QuestionReplied.class,

@@ -3,7 +3,6 @@ package org.candour.engine.cases;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.DeadlineExtended;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
-import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
 import org.candour.domain.journal.ProgressEvent.NoticeSent;
 import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.journal.ProgressEvent.StepDone;
@@ -29,8 +28,8 @@ final class ProgressEventValidator {
       }
     } else if (event instanceof StepDatePlanned dayPlanned) {
       SchedulingValidator.validateDay(dayPlanned, context, result);
-    } else if (event instanceof DecisionUnscheduled sittingCalledOff) {
-      SchedulingValidator.validateCancellation(sittingCalledOff, context, caseFile, result);
+    } else if (event instanceof ProgressEvent.BookingEnded ended) {
+      SchedulingValidator.validateCancellation(ended, context, caseFile, result);
     } else if (event instanceof DeadlineExtended extended) {
       ExtensionValidator.validate(extended, context, caseFile, result);
     } else {

@@ -1,8 +1,8 @@
 package org.candour.engine.cases;
 
 import java.util.Optional;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
-import org.candour.domain.journal.ProgressEvent.DecisionUnscheduled;
 import org.candour.domain.journal.ProgressEvent.StepDatePlanned;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -193,7 +193,7 @@ final class SchedulingValidator {
    * validated.
    */
   static void validateCancellation(
-      DecisionUnscheduled sittingCalledOff,
+      ProgressEvent.BookingEnded sittingCalledOff,
       CaseContext context,
       CaseFile caseFile,
       ValidationResult result) {

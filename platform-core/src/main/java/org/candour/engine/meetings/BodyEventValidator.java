@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AgendaEvent.InvitedToItem;
@@ -51,6 +52,8 @@ record BodyEventValidator(
     Proposal proposal,
     ValidationResult result) {
 
+  private static final String MOVE_OR_CANCEL = "move or cancel a meeting";
+
   void validate(JournalEvent event) {
     DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, result);
     BusinessValidator business =
@@ -79,6 +82,18 @@ record BodyEventValidator(
     } else if (event instanceof MinutesAnswered minutesAnswered) {
       meeting(minutesAnswered.meeting(), proposal.now())
           .ifPresent(m -> minutes(m).validateResponse(minutesAnswered));
+    } else if (event instanceof MeetingRescheduled moved) {
+      meetingToChange(moved.meeting(), MOVE_OR_CANCEL)
+          .ifPresent(m -> times().validateMove(moved, m));
+    } else if (event instanceof MeetingCancelled calledOff) {
+      meetingToChange(calledOff.meeting(), MOVE_OR_CANCEL)
+          .ifPresent(m -> times().validateCancellation(calledOff, m));
+    } else if (event instanceof AgendaEvent.ItemRemoved removed) {
+      meetingToChange(removed.meeting(), "take a case off the agenda")
+          .ifPresent(m -> requireNoOutcome(removed.item(), m));
+    } else if (event instanceof AgendaEvent.ItemDeferred deferred) {
+      meetingToChange(deferred.meeting(), "defer a case")
+          .ifPresent(m -> validateDeferral(deferred, m));
     } else {
       validateMeetingEvent(event);
     }
@@ -89,11 +104,7 @@ record BodyEventValidator(
     if (event instanceof MeetingCalled called) {
       requireUnusedId(called);
       times().requireFrameworkInForce(called.startsAt());
-    } else if (event instanceof MeetingRescheduled moved) {
-      meeting(moved.meeting(), proposal.now()).ifPresent(m -> times().validateMove(moved, m));
-    } else if (event instanceof MeetingCancelled calledOff) {
-      meeting(calledOff.meeting(), proposal.now())
-          .ifPresent(m -> times().validateCancellation(calledOff, m));
+
     } else if (event instanceof MeetingDetailsSet meetingLinked) {
       meeting(meetingLinked.meeting(), proposal.now())
           .ifPresent(m -> invitation(m).validateLink(meetingLinked));
@@ -133,6 +144,14 @@ record BodyEventValidator(
           .ifPresent(
               m -> {
                 requireItem(concluded.item(), m);
+                if (m.item(concluded.item())
+                    .filter(MeetingStatus.ItemStanding::isDeferred)
+                    .isPresent()) {
+                  result.addViolation(
+                      Reason.integrity("item", "This item was deferred to another meeting.")
+                          .withRemedy(
+                              "To decide it at this meeting after all, put it on the agenda again."));
+                }
                 times().validateConclusionTime(m);
               });
     } else if (event instanceof Corrected corrected) {
@@ -191,6 +210,42 @@ record BodyEventValidator(
               .withRemedy("Book another meeting and record it there."));
     }
     return status.filter(m -> !m.cancelled());
+  }
+
+  /** Returns the meeting if the user is in the business unit or is its chair. */
+  private Optional<MeetingStatus> meetingToChange(String meeting, String change) {
+    Optional<MeetingStatus> status = meeting(meeting, proposal.now());
+    if (status.isEmpty()
+        || isBusinessUnit()
+        || new MeetingChairs(bodyFile, status.get())
+            .includes(proposal.by().person(), proposal.now())) {
+      return status;
+    }
+    result.addViolation(
+        Reason.authority("Only the business unit or the chair can " + change + ".")
+            .withRemedy("Ask the business unit."));
+    return Optional.empty();
+  }
+
+  private void requireNoOutcome(String item, MeetingStatus meeting) {
+    requireItem(item, meeting);
+    if (meeting.item(item).flatMap(MeetingStatus.ItemStanding::concluded).isPresent()) {
+      result.addViolation(
+          Reason.integrity(
+              "item",
+              "This item already has an outcome, so it stays in the record of this meeting."));
+    }
+  }
+
+  private void validateDeferral(AgendaEvent.ItemDeferred deferred, MeetingStatus meeting) {
+    requireNoOutcome(deferred.item(), meeting);
+    if (proposal.now().isBefore(meeting.startsAt().start())) {
+      result.addViolation(
+          Reason.integrity("item", "This meeting has not started, so it cannot defer a case.")
+              .withRemedy("Take the case off the agenda instead."));
+    } else {
+      times().validateConclusionTime(meeting);
+    }
   }
 
   private void requireItem(String item, MeetingStatus meeting) {

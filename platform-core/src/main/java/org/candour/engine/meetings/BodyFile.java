@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.JournalEntry;
@@ -27,6 +28,7 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param body the body id, or {@link #NO_BODY} for duties that belong to no body
  * @param cases a summary of each case on an agenda, by case id; seats depend on its facts
+ * @param removalsUntil a case that was taken off an agenda after this instant is still on it
  */
 public record BodyFile(
     String body,
@@ -34,7 +36,8 @@ public record BodyFile(
     FrameworkHistory frameworks,
     WorkingCalendar calendar,
     Appointments appointments,
-    Map<String, CaseSummary> cases) {
+    Map<String, CaseSummary> cases,
+    Instant removalsUntil) {
   public BodyFile(
       String body,
       List<JournalEntry> journal,
@@ -42,7 +45,7 @@ public record BodyFile(
       WorkingCalendar calendar,
       Appointments appointments,
       Map<String, CaseSummary> cases) {
-    this(body, Journal.of(journal), frameworks, calendar, appointments, cases);
+    this(body, Journal.of(journal), frameworks, calendar, appointments, cases, Instant.MAX);
   }
 
   /** The body id for duties that belong to no body. */
@@ -55,7 +58,7 @@ public record BodyFile(
 
   /** Returns a copy with different appointments. */
   BodyFile withAppointments(Appointments others) {
-    return new BodyFile(body, journal, frameworks, calendar, others, cases);
+    return new BodyFile(body, journal, frameworks, calendar, others, cases, removalsUntil);
   }
 
   /**
@@ -79,21 +82,41 @@ public record BodyFile(
   public BodyFile withConflictsToday() {
     Map<String, CaseSummary> today = new HashMap<>(cases);
     today.replaceAll((id, summary) -> summary.withConflictsToday());
-    return new BodyFile(body, journal, frameworks, calendar, appointments, today);
+    return new BodyFile(body, journal, frameworks, calendar, appointments, today, removalsUntil);
   }
 
-  /** Returns the entry that concluded an item of a case. */
+  /** Returns a copy whose agendas keep the cases that were taken off them after an instant. */
+  public BodyFile withRemovalsUntil(Instant until) {
+    return new BodyFile(body, journal, frameworks, calendar, appointments, cases, until);
+  }
+
+  /** Whether an item of a case has been taken off its agenda. */
+  public boolean isRemoved(String item) {
+    return journal
+        .active()
+        .anyMatch(
+            known ->
+                known.event() instanceof AgendaEvent.ItemRemoved removed
+                    && removed.item().equals(item)
+                    && !known.entry().metadata().recorded().isAfter(removalsUntil));
+  }
+
+  /** Returns the entry that concluded or deferred an item of a case. */
   public Optional<KnownEntry> conclusion(String item) {
     return journal
         .active()
-        .filter(known -> known.event() instanceof ItemConcluded done && done.item().equals(item))
+        .filter(
+            known ->
+                (known.event() instanceof ItemConcluded done && done.item().equals(item))
+                    || (known.event() instanceof AgendaEvent.ItemDeferred deferred
+                        && deferred.item().equals(item)))
         .reduce((earlier, later) -> later);
   }
 
   /** Returns a copy with an entry appended. */
   BodyFile plus(JournalEntry entry) {
     Journal longer = journal.plus(List.of(entry));
-    return new BodyFile(body, longer, frameworks, calendar, appointments, cases);
+    return new BodyFile(body, longer, frameworks, calendar, appointments, cases, removalsUntil);
   }
 
   /**

@@ -201,6 +201,12 @@ record BusinessValidator(
     if (closed.outcome() == ItemOutcome.NOTED || closed.outcome() == ItemOutcome.REFERRED) {
       requireUnderWay(meeting);
     }
+    if (closed.outcome() == ItemOutcome.AGREED) {
+      // Agreeing is deciding, so it needs the quorum and the chair that a motion does.
+      requireUnderWay(meeting);
+      result.addViolation(
+          BusinessSitting.of(bodyFile, meeting, item, times().eventTime()).obstacles());
+    }
     boolean toAnother =
         closed
             .to()

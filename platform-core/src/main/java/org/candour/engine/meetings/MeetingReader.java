@@ -24,6 +24,7 @@ import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AgendaEvent.InvitedToItem;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
@@ -32,6 +33,7 @@ import org.candour.domain.journal.MeetingEvent.MeetingModeChanged;
 import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.decisions.ChairRules;
@@ -53,6 +55,17 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .filter(called -> called.meeting().equals(meeting))
         .findFirst()
         .flatMap(called -> read(moved(called, bodyFile.journal())));
+  }
+
+  /** Returns what an item's quorum would be if these people were present. */
+  Optional<QuorumVerdict> quorumWith(
+      MeetingStatus meeting, String item, List<AttendanceEvent.Arrived> present) {
+    MeetingCalled called = new MeetingCalled(meeting.meeting(), meeting.startsAt(), meeting.mode());
+    return listed(called).stream()
+        .filter(listed -> listed.item().equals(item))
+        .findFirst()
+        .flatMap(listed -> item(called, listed, new Presence(present, List.of(), Optional.empty())))
+        .map(ItemStanding::quorum);
   }
 
   /** Returns the meeting's calling event with its latest start time and format. */
@@ -147,7 +160,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
     return bodyFile
         .journal()
         .active(ItemListed.class)
-        .filter(item -> item.meeting().equals(called.meeting()))
+        .filter(item -> item.meeting().equals(called.meeting()) && !bodyFile.isRemoved(item.item()))
         .filter(
             item ->
                 concluded(item).isPresent()
@@ -269,7 +282,11 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   private Optional<String> concluded(ItemListed listed) {
     return bodyFile
         .conclusion(listed.item())
-        .map(known -> ((ItemConcluded) known.event()).option());
+        .map(
+            known ->
+                known.event() instanceof ItemConcluded done
+                    ? done.option()
+                    : MeetingStatus.DEFERRED);
   }
 
   /** There is always one, because the meeting has been called. */

@@ -38,6 +38,9 @@ public record MeetingStatus(
   /** The placeholder for an item's outcome that the viewer may not see yet. */
   public static final String NOT_SHOWN = "outcome not yet available to you";
 
+  /** The outcome of an item that was deferred. No real option has a space in its id. */
+  public static final String DEFERRED = "deferred to another meeting";
+
   /** Returns a copy that hides how, and whether, these items were concluded. */
   public MeetingStatus withholding(Set<String> itemIds) {
     return with(items.stream().map(i -> itemIds.contains(i.item()) ? i.withheld() : i).toList());
@@ -93,6 +96,10 @@ public record MeetingStatus(
     public ItemStanding {
       mayChair = List.copyOf(mayChair);
       invited = List.copyOf(invited);
+    }
+
+    public boolean isDeferred() {
+      return concluded.equals(Optional.of(DEFERRED));
     }
 
     /** Whether the other item is the same decision in another review of the same case. */

@@ -2,6 +2,7 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -117,11 +118,17 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
 
   /** A meeting that has taken place cannot be moved or cancelled. */
   private void requireNotYetHeld(MeetingStatus meeting, String change) {
-    if (meeting.items().stream().anyMatch(item -> item.concluded().isPresent())) {
+    List<MeetingStatus.ItemStanding> taken =
+        meeting.items().stream().filter(item -> item.concluded().isPresent()).toList();
+    if (!taken.isEmpty()) {
+      String outcome =
+          taken.stream().allMatch(MeetingStatus.ItemStanding::isDeferred)
+              ? "A deferral"
+              : "A decision";
       result.addViolation(
           Reason.integrity(
                   "meeting",
-                  "A decision was recorded at this meeting, so it cannot be " + change + ".")
+                  outcome + " was recorded at this meeting, so it cannot be " + change + ".")
               .withRemedy("Book another meeting for any outstanding items."));
     } else if (meeting.attended() && begun(meeting)) {
       result.addViolation(

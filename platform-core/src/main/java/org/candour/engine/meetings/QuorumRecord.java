@@ -11,6 +11,7 @@ import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -30,12 +31,7 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
   }
 
   public QuorumVerdict verdict(BusinessItem item) {
-    Optional<KnownEntry> taken =
-        last(
-            item.entries().stream().filter(KnownEntry::isActive),
-            event ->
-                event instanceof BusinessEvent.MotionPut
-                    || event instanceof BusinessEvent.ItemClosed);
+    Optional<KnownEntry> taken = takingOf(item);
     return BusinessSitting.of(bodyFile, meeting, item, timeOf(taken), taken).quorum().verdict();
   }
 
@@ -45,6 +41,21 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
         .flatMap(then -> then.item(item.item()))
         .orElse(item)
         .quorum();
+  }
+
+  /** Returns the entry by which an item of business was taken: its last motion or its outcome. */
+  public static Optional<KnownEntry> takingOf(BusinessItem item) {
+    return last(
+        item.entries().stream().filter(KnownEntry::isActive),
+        event ->
+            event instanceof BusinessEvent.MotionPut || event instanceof BusinessEvent.ItemClosed);
+  }
+
+  /** Returns everyone who was at the meeting at an instant. */
+  public List<PersonId> presentAt(Instant at) {
+    return Presence.of(meeting.meeting(), bodyFile.journal(), at).present().stream()
+        .map(AttendanceEvent.Arrived::person)
+        .toList();
   }
 
   private Instant timeOf(Optional<KnownEntry> taken) {

@@ -101,7 +101,7 @@ public final class PackTask {
         .filter(
             planned ->
                 journal
-                    .active(ProgressEvent.DecisionUnscheduled.class)
+                    .active(ProgressEvent.BookingEnded.class)
                     .noneMatch(off -> off.item().equals(planned.item())))
         .reduce((earlier, later) -> later)
         .filter(planned -> isOutstanding(journal, review, step, planned.meeting()))

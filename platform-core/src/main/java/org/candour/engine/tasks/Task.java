@@ -32,6 +32,12 @@ public record Task(
   /** The start of the step of a task to answer a disagreement. No real step has such an id. */
   static final String DISAGREEMENT = "disagreement ";
 
+  /** Whether it is to record the decision of a meeting that is held on the day of this instant. */
+  public boolean isAtMeetingOn(Instant now) {
+    return kind == Kind.DECIDE_AT_MEETING
+        && timing.from().map(LondonTime::dayOf).equals(Optional.of(LondonTime.dayOf(now)));
+  }
+
   /** What a task involves, which decides the page where it is done. */
   public enum Kind {
     /** Any other duty. */

@@ -55,9 +55,14 @@ record ProgressEntryFormatter(CaseNames names) {
           extended.step(),
           List.of("Now due by the end of " + LondonTime.format(extended.until()) + "."));
     }
+    if (event instanceof ProgressEvent.DecisionDeferred deferred) {
+      return EntryText.of(
+          "Deferred to another meeting: " + names.step(deferred.review(), deferred.step()),
+          FrameworkNames.body(names.framework(), deferred.body()) + ".");
+    }
     if (event instanceof DecisionUnscheduled sittingCalledOff) {
       return EntryText.of(
-          "Meeting cancelled: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
+          "Booking cancelled: " + names.step(sittingCalledOff.review(), sittingCalledOff.step()),
           FrameworkNames.body(names.framework(), sittingCalledOff.body()) + ".");
     }
     return EntryText.GENERIC;

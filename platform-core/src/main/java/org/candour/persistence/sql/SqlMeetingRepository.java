@@ -52,7 +52,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     CaseAccessSql cases = new CaseAccessSql(partnership, scope);
     String shown =
         cases.notExcluded("i.case_id", values)
-            + " and i.state <> 'left' and ("
+            + " and i.state not in ('left', 'removed') and ("
             + cases.reads("i.case_id", "i.review", values)
             + " or (i.state = 'listed' and m.starts_at >= ? and exists (select 1 from item_guest g"
             + " where g.partnership = i.partnership and g.body = i.body and g.meeting = i.meeting"

@@ -15,12 +15,15 @@ import java.util.Set;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
@@ -87,7 +90,7 @@ class MeetingReschedulingTest {
     MeetingView moved =
         done(
             planned.execute(
-                "inspector", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(LATER)));
+                "manager", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(LATER)));
 
     assertEquals(LATER, moved.status().startsAt());
     assertEquals(Optional.of(LATER), planned.plannedFor());
@@ -97,7 +100,7 @@ class MeetingReschedulingTest {
 
     done(
         planned.execute(
-            "inspector", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(day)));
+            "manager", CommandOptions.now(), new ScheduleCommand.RescheduleMeeting(day)));
 
     assertEquals(List.of(day), planned.listed());
   }
@@ -198,5 +201,73 @@ class MeetingReschedulingTest {
     planned.panel().execute(planned.meeting(), new ScheduleCommand.CancelMeeting("Snow."));
 
     assertEquals(Optional.of(LATER), planned.plannedFor());
+  }
+
+  @Test
+  void is_refused_to_a_member_who_is_not_the_chair(TestStore db) {
+    Planned planned = Planned.on(db);
+    // The director chairs unless the child died.
+    planned
+        .panel()
+        .onCase(
+            "manager",
+            planned.reference(),
+            new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(false))));
+    for (MeetingCommand command :
+        List.of(
+            new ScheduleCommand.RescheduleMeeting(LATER),
+            new ScheduleCommand.CancelMeeting("I cannot make this one."))) {
+      assertEquals(
+          List.of("Only the business unit or the chair can move or cancel a meeting."),
+          PanelFixture.refusals(planned.execute("nurse", CommandOptions.now(), command)));
+    }
+    assertFalse(planned.panel().meeting("nurse", planned.meeting()).permissions().canChange());
+    assertTrue(planned.panel().meeting("director", planned.meeting()).permissions().canChange());
+  }
+
+  @Test
+  void can_lose_one_case_which_keeps_its_other_meeting(TestStore db) {
+    Planned planned = Planned.on(db);
+    PanelFixture panel = planned.panel();
+    String later = Planned.called(panel, planned.reference(), LATER);
+    MeetingCommand remove =
+        new AgendaCommand.RemoveItem(
+            panel.meeting("manager", planned.meeting()).status().items().get(0).item());
+    assertEquals(
+        List.of("Only the business unit or the chair can take a case off the agenda."),
+        PanelFixture.refusals(planned.execute("nurse", CommandOptions.now(), remove)));
+
+    assertEquals(
+        List.of(), done(planned.execute("manager", CommandOptions.now(), remove)).status().items());
+
+    assertEquals(Optional.of(LATER), planned.plannedFor());
+    assertEquals(
+        List.of(later),
+        panel.view("manager", planned.reference()).meetings().stream()
+            .map(link -> link.meeting())
+            .toList());
+    assertEquals(List.of(0, 1), meetings(panel).stream().map(row -> row.items()).toList());
+    assertInstanceOf(
+        Outcome.Refused.class, planned.execute("manager", CommandOptions.now(), remove));
+    assertEquals(
+        1,
+        panel
+            .execute(planned.meeting(), Commands.listItem(planned.reference()))
+            .status()
+            .items()
+            .size());
+  }
+
+  @Test
+  void keeps_a_case_that_it_has_decided(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Planned held = new Planned(decided.at(), decided.reference(), decided.meeting());
+    String item = decided.at().meeting("manager", decided.meeting()).status().items().get(0).item();
+    for (MeetingCommand command :
+        List.of(new AgendaCommand.RemoveItem(item), new AgendaCommand.DeferItem(item))) {
+      assertEquals(
+          List.of("This item already has an outcome, so it stays in the record of this meeting."),
+          PanelFixture.refusals(held.execute("manager", CommandOptions.now(), command)));
+    }
   }
 }

@@ -81,6 +81,7 @@ public record MeetingBooking(
         CaseHeader.stepsUrl(CaseHeader.url(view), review) + Urls.of(id, "plan-meeting"),
         view.meetings().stream()
             .filter(meeting -> meeting.review().equals(review) && meeting.step().equals(id))
+            .filter(meeting -> !meeting.concluded())
             .anyMatch(
                 meeting ->
                     view.assessment().about().isBefore(LondonTime.endOf(meeting.startsAt().day()))),

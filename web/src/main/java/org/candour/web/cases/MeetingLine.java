@@ -25,10 +25,11 @@ public record MeetingLine(
   }
 
   private static boolean isDecided(CaseView view, CaseView.MeetingLink link) {
-    return view.assessment()
-        .step(link.review(), link.step())
-        .filter(StepStatus::isDone)
-        .isPresent();
+    return link.concluded()
+        || view.assessment()
+            .step(link.review(), link.step())
+            .filter(StepStatus::isDone)
+            .isPresent();
   }
 
   private static List<MeetingLine> undecided(CaseView view) {

@@ -102,6 +102,8 @@ public enum FlashMessage {
   BOOKED_NOT_EMAILED(
       "The meeting has been booked. The case is on the agenda. Not every member will be emailed, and the meeting’s page says whom to tell."),
   LISTED("The case is on the agenda."),
+  TAKEN_OFF_AGENDA("The case has been taken off the agenda."),
+  DEFERRED("The deferral has been recorded. The case needs another meeting, unless it has one."),
   FACTS("The case details have been saved."),
   AGENCIES("The agencies have been added to the case. They were not emailed."),
   CORRECTED("The correction has been recorded and the case updated."),

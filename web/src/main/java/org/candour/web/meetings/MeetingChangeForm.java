@@ -12,8 +12,12 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPrefill;
 import org.candour.web.common.form.FormView;
 
-/** The forms that change and cancel a meeting. */
-public record MeetingChangeForm(MeetingView view) {
+/**
+ * The forms that change and cancel a meeting.
+ *
+ * @param emailWarning whom the user must tell of a change; empty if everyone is emailed
+ */
+public record MeetingChangeForm(MeetingView view, String emailWarning) {
   public static final Control<String> REASON =
       Control.narrative("reason", "The reason")
           .required("Enter a reason for cancelling the meeting");
@@ -22,7 +26,7 @@ public record MeetingChangeForm(MeetingView view) {
    * View model of either form.
    *
    * @param items the undecided agenda items, which the change also affects
-   * @param held whether it has been held, so that it can no longer be moved or cancelled
+   * @param held whether the user cannot move or cancel it
    */
   public record View(
       String meeting,
@@ -30,7 +34,8 @@ public record MeetingChangeForm(MeetingView view) {
       List<String> items,
       MeetingDateWarnings proposed,
       boolean held,
-      MeetingDetailsFields details) {}
+      MeetingDetailsFields details,
+      String emailWarning) {}
 
   public FormFlow change(MeetingDateWarnings warnings) {
     return flow("meetings/change.vm", "Change the meeting", warnings)
@@ -101,7 +106,8 @@ public record MeetingChangeForm(MeetingView view) {
                 undecided,
                 warnings,
                 !view.permissions().canChange(),
-                MeetingDetailsFields.of(form.data(), view.details()));
+                MeetingDetailsFields.of(form.data(), view.details()),
+                emailWarning);
     // Neither page asks when it happened, so a refusal about that has no control.
     return FormFlow.of(template, MeetingPage.subpage(view.caller(), view, title), model)
         .acceptingPastEvent()

@@ -15,6 +15,11 @@ public record PapersPanel(String status, Link next) {
   public static PapersPanel of(PackStatus pack, Caller caller, String meetingUrl) {
     String packs = meetingUrl + "/packs";
     boolean prepares = PackService.canCreate(caller);
+    if (pack.lateWaiting()) {
+      return new PapersPanel(
+          "There are late papers that have not been sent yet.",
+          Link.to("Send the late papers", packs));
+    }
     if (prepares && pack.sent().isEmpty()) {
       return new PapersPanel(
           pack.packs() > 1
@@ -32,9 +37,21 @@ public record PapersPanel(String status, Link next) {
     }
     // The business unit goes to the page that also shows any late papers to send.
     return new PapersPanel(
-        pack.sent()
-            .map(at -> "The pack was sent on " + LondonTime.format(at) + ".")
-            .orElse("The pack may change until it is sent."),
+        whenSent(pack),
         Link.to("Read the pack", pack.packs() == 1 && !prepares ? packs + "/1" : packs));
+  }
+
+  private static String whenSent(PackStatus pack) {
+    return pack.firstSent()
+        .map(
+            first ->
+                "The pack was sent on "
+                    + LondonTime.format(first)
+                    + "."
+                    + pack.sent()
+                        .filter(first::isBefore)
+                        .map(late -> " Late papers were sent on " + LondonTime.format(late) + ".")
+                        .orElse(""))
+        .orElse("The pack may change until it is sent.");
   }
 }

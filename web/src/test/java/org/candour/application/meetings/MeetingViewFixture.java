@@ -34,7 +34,7 @@ public final class MeetingViewFixture {
         order(status.items().stream().map(MeetingStatus.ItemStanding::item).toList()),
         seats,
         maySit,
-        new MeetingView.CaseItems(Map.of(), Map.of(), Map.of(), Map.of()),
+        new MeetingView.CaseItems(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()),
         Map.of(),
         history,
         "tag",
@@ -46,7 +46,7 @@ public final class MeetingViewFixture {
             new QuorumVerdict(QuorumVerdict.State.NOT_SET, "", List.of(), List.of()),
             Optional.empty(),
             List.of()),
-        new MeetingView.Permissions(true, false, false));
+        new MeetingView.Permissions(true, false, false, true));
   }
 
   /** Numbers these items from 1. */
@@ -71,6 +71,7 @@ public final class MeetingViewFixture {
             Map.of(item.caseId(), label),
             Map.of(item.item(), label),
             Map.of(),
-            Map.of(item.item(), List.of(warnings))));
+            Map.of(item.item(), List.of(warnings)),
+            Map.of()));
   }
 }

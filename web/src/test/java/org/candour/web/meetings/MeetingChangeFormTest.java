@@ -2,15 +2,18 @@ package org.candour.web.meetings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.messaging.mail.PersonToTell;
 import org.candour.domain.body.MeetingMode;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormFlow;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.FormElement;
@@ -40,7 +43,9 @@ class MeetingChangeFormTest {
   void starts_with_every_answer_and_changes_only_those_that_are_edited() {
     MeetingChangeForm form =
         new MeetingChangeForm(
-            RecordCopy.with(view, "permissions", new MeetingView.Permissions(true, true, false)));
+            RecordCopy.with(
+                view, "permissions", new MeetingView.Permissions(true, true, false, true)),
+            "Tell <Mo> yourself.");
     FormData shown = asShown(form);
 
     assertThat(shown.text("starts-day")).isNotEmpty();
@@ -66,7 +71,7 @@ class MeetingChangeFormTest {
 
   @Test
   void refuses_a_venue_only_for_a_meeting_that_is_online_only() {
-    MeetingChangeForm form = new MeetingChangeForm(view);
+    MeetingChangeForm form = new MeetingChangeForm(view, "");
     FormData inRoom = asShown(form).with("place", "Room 2");
 
     assertThat(form.change(MeetingDateWarnings.NONE).errors(inRoom)).isEmpty();
@@ -78,10 +83,24 @@ class MeetingChangeFormTest {
 
   @Test
   void keeps_the_start_of_a_meeting_that_has_been_held() {
-    MeetingChangeForm form = new MeetingChangeForm(view);
+    MeetingChangeForm form = new MeetingChangeForm(view, "");
     FormData shown = asShown(form);
 
     assertThat(shown.fields()).containsKeys("mode", "place").doesNotContainKey("starts-day");
     assertThat(form.command(shown).startsAt()).isEqualTo(view.status().startsAt());
+  }
+
+  @Test
+  void names_those_who_will_not_be_emailed() {
+    List<PersonToTell> people =
+        List.of(new PersonToTell("Ann", true), new PersonToTell("Mo", false));
+    assertThat(UnemailedPeople.warning(people.subList(0, 1), true)).isEmpty();
+    assertThat(UnemailedPeople.warning(people, true)).contains("Mo").doesNotContain("Ann");
+
+    MeetingChangeForm form = new MeetingChangeForm(view, UnemailedPeople.warning(people, false));
+    for (FormFlow flow : List.of(form.cancel(), form.change(MeetingDateWarnings.NONE))) {
+      assertThat(TestPageRenderer.html(flow.show()))
+          .contains("You need to tell Ann and Mo yourself.");
+    }
   }
 }

@@ -10,16 +10,22 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
 import org.candour.application.meetings.packs.PackStatus;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.challenges.VisibleChallenge;
+import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -138,7 +144,8 @@ class MeetingPageFactoryTest {
     Step.Decision step = scenes.advance().decidedByBodies().get(0);
     MeetingView view = scenes.meeting(step);
     String caseId = view.status().items().get(0).caseId();
-    PackStatus pack = new PackStatus(3, Optional.empty(), true, Map.of(caseId, 2));
+    PackStatus pack =
+        new PackStatus(3, Optional.empty(), true, Map.of(caseId, 2), Optional.empty(), false);
 
     assertThat(
             Jsoup.parse(
@@ -220,7 +227,7 @@ class MeetingPageFactoryTest {
         RecordCopy.with(
             RecordCopy.with(meetingView, "closed", Optional.of("Saturday")),
             "permissions",
-            new MeetingView.Permissions(true, true, false)),
+            new MeetingView.Permissions(true, true, false, true)),
         RecordCopy.with(label, "challenges", List.of(challenge)),
         "Somebody <says> otherwise.");
   }
@@ -269,5 +276,109 @@ class MeetingPageFactoryTest {
     assertThat(MeetingPages.html(scenes, view, CasePageFixture.NOW, FormData.empty()))
         .contains("name=\"where-")
         .doesNotContain("no quorum", ">Quorum<");
+  }
+
+  @Test
+  void offer_to_defer_or_remove_a_case_only_to_those_who_lead_the_meeting() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView view = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+    Instant start = view.status().startsAt().start();
+    MeetingView asMember =
+        RecordCopy.with(
+            view, "permissions", new MeetingView.Permissions(true, false, false, false));
+
+    assertThat(MeetingPages.html(scenes, view, start, FormData.empty()))
+        .contains("value=\"defer\"", "value=\"remove\"");
+    assertThat(MeetingPages.html(scenes, view, start.minusSeconds(1), FormData.empty()))
+        .contains("value=\"remove\"")
+        .doesNotContain("value=\"defer\"");
+    assertThat(MeetingPages.html(scenes, asMember, start, FormData.empty()))
+        .doesNotContain("value=\"defer\"", "value=\"remove\"");
+  }
+
+  @Test
+  void warn_of_a_conflict_and_let_a_member_declare_one() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView plain = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+    PersonId own = plain.caller().user().person();
+    MeetingView view =
+        RecordCopy.with(
+            RecordCopy.with(
+                plain,
+                "expected",
+                List.of(new Invitee(own, List.of("Police"), Optional.empty(), List.of()))),
+            "caseItems",
+            RecordCopy.with(
+                plain.caseItems(),
+                "conflicts",
+                Map.of(
+                    "i1", new ConflictOutlook(List.of(own), List.of("a health representative")))));
+
+    assertThat(
+            MeetingPages.html(
+                scenes, view, CasePageFixture.NOW.minus(Duration.ofDays(9)), FormData.empty()))
+        .contains(
+            "has a conflict of interest in item 1",
+            "its quorum will need a health representative",
+            "/T-2026-0001/conflict\"");
+  }
+
+  @Test
+  void give_the_reasons_of_a_challenge_in_the_item_that_decides_again() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    Step.Decision step = scenes.advance().decidedByBodies().get(0);
+    MeetingView view = scenes.meeting(step);
+    KnownEntry any = Journal.of(scenes.view().history()).known().get(0);
+    Function<JournalEvent, KnownEntry> entry =
+        event -> Journal.of(List.of(any.entry().withEvent(event))).known().get(0);
+    Challenge challenge =
+        new Challenge(
+            entry.apply(
+                new ScrutinyEvent.DecisionChallenged(
+                    "review-1", step.id(), Optional.of("A-1"), Map.of())),
+            Optional.of(
+                new Challenge.Target(
+                    scenes.view().assessment().reviews().get(0),
+                    List.of(step),
+                    Optional.empty(),
+                    step.name())),
+            "The harm was serious.",
+            Optional.of(
+                entry.apply(
+                    new ScrutinyEvent.DecisionReopened("review-1", step.id(), 1, Map.of()))),
+            false);
+    MeetingView again =
+        MeetingViewFixture.about(
+            view,
+            RecordCopy.with(
+                view.cases().get("case"),
+                "challenges",
+                List.of(new VisibleChallenge(challenge, false, false))));
+
+    assertThat(
+            Jsoup.parse(MeetingPages.html(scenes, again, CasePageFixture.NOW, FormData.empty()))
+                .expectFirst("#item")
+                .text())
+        .contains("Why this is being decided again", "The harm was serious.");
+  }
+
+  @Test
+  void tell_late_papers_apart_from_the_pack() {
+    Caller unit = CasePageFixture.rapidReview().caller();
+    Instant first = CasePageFixture.NOW;
+    Instant late = first.plus(Duration.ofDays(2));
+    PackStatus sent =
+        new PackStatus(1, Optional.of(first), true, Map.of(), Optional.of(first), false);
+
+    assertThat(PapersPanel.of(sent, unit, "").status()).doesNotContainIgnoringCase("late");
+    assertThat(PapersPanel.of(RecordCopy.with(sent, "lateWaiting", true), unit, "").next().text())
+        .isEqualTo("Send the late papers");
+    assertThat(PapersPanel.of(RecordCopy.with(sent, "sent", Optional.of(late)), unit, "").status())
+        .isEqualTo(
+            "The pack was sent on "
+                + LondonTime.format(first)
+                + ". Late papers were sent on "
+                + LondonTime.format(late)
+                + ".");
   }
 }

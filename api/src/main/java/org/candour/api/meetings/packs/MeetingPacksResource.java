@@ -7,6 +7,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
+import java.util.Map;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
@@ -15,6 +17,7 @@ import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
+import org.candour.domain.criteria.Value;
 import org.candour.http.Heavy;
 
 /** REST endpoint for a meeting's packs. */
@@ -42,14 +45,26 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Heavy
   public Response send(JsonRequest json) {
-    PackCommand.SendPack command =
-        new PackCommand.SendPack(
-            FrameworkAnswerParsers.questions(requireDispatch().meeting().framework())
-                .parseAll(json, "answers"));
+    PackCommand.SendPack command = new PackCommand.SendPack(answers(json));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.okWithoutETag(
         packs.send(user(), target(), command, options), this::response);
+  }
+
+  private Map<String, Value> answers(JsonRequest json) {
+    var parsers = FrameworkAnswerParsers.questions(requireDispatch().meeting().framework());
+    Map<String, Value> answers = new HashMap<>(parsers.parseAll(json, "answers"));
+    json.objects(
+            "cases", each -> Map.entry(each.text("reference"), parsers.parseAll(each, "answers")))
+        .forEach(
+            ofCase ->
+                ofCase
+                    .getValue()
+                    .forEach(
+                        (id, answer) ->
+                            answers.put(PackCommand.SendPack.keyFor(id, ofCase.getKey()), answer)));
+    return answers;
   }
 
   private PackDispatch requireDispatch() {

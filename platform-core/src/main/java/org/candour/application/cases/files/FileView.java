@@ -120,6 +120,13 @@ public record FileView(
         earlier.stream().map(version -> version.withDrafts(isDraft)).toList());
   }
 
+  /** Returns the version that was the newest at an instant, or empty if there was none yet. */
+  public Optional<FileView> versionAt(Instant at) {
+    return Stream.concat(Stream.of(this), earlier.stream())
+        .filter(version -> !version.attached().isAfter(at))
+        .findFirst();
+  }
+
   /** Returns the formatted size. */
   public String size() {
     return FileSize.format(file.length());

@@ -20,6 +20,16 @@ public sealed interface AgendaCommand extends MeetingCommand {
   @CommandLabel("Change the order of an agenda")
   record MoveItem(String item, AgendaOrder.Direction direction) implements AgendaCommand {}
 
+  /** Takes a case off the agenda. For that case, this is the same as cancelling the meeting. */
+  @Stored("RemoveItem")
+  @CommandLabel("Take a case off an agenda")
+  record RemoveItem(String item) implements AgendaCommand {}
+
+  /** Records that a meeting that has started left a case for another meeting. */
+  @Stored("DeferItem")
+  @CommandLabel("Defer a case to another meeting")
+  record DeferItem(String item) implements AgendaCommand {}
+
   /** Declares an interest in an item, which is also a conflict of interest in its case. */
   @Stored("DeclareInterest")
   @CommandLabel("Declare an interest in an agenda item")

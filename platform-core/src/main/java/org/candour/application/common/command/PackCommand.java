@@ -13,5 +13,12 @@ public sealed interface PackCommand extends Command {
    */
   @Stored("SendPack")
   @CommandLabel("Send the pack for a meeting")
-  record SendPack(Map<String, Value> answers) implements PackCommand {}
+  record SendPack(Map<String, Value> answers) implements PackCommand {
+    /**
+     * Returns the key of an answer that holds for one case, in place of any answer for them all.
+     */
+    public static String keyFor(String question, String reference) {
+      return question + "." + reference;
+    }
+  }
 }

@@ -119,8 +119,13 @@ public record ListedTask(
           .due()
           .map(due -> of(due, order.now()))
           .orElseGet(
-              () ->
-                  undated(false, Optional.of(task.timing().since()), Optional.of(order.of(task))));
+              () -> undated(false, Optional.of(task.timing().since()), Optional.of(order.of(task))))
+          .showing(meetingToday(task, order.now()));
+    }
+
+    /** On the day of its meeting, a later deadline would suggest that a decision can wait. */
+    public static Optional<String> meetingToday(Task task, Instant now) {
+      return task.isAtMeetingOn(now) ? Optional.of("Meeting today") : Optional.empty();
     }
 
     /** Returns a copy that shows a status in place of its date, unless it is overdue. */

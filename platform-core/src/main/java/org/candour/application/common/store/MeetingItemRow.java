@@ -11,9 +11,21 @@ public record MeetingItemRow(
     Optional<String> review,
     Optional<String> step,
     String state) {
+  /** The state of an item that was taken off its agenda. */
+  public static final String REMOVED = "removed";
+
   /** Whether its review was set aside, or another meeting decided it first. */
   public boolean hasLeft() {
     return state.equals("left");
+  }
+
+  /** Whether it is no longer on the agenda, because it has left or was taken off. */
+  public boolean isOffAgenda() {
+    return hasLeft() || isRemoved();
+  }
+
+  public boolean isRemoved() {
+    return state.equals(REMOVED);
   }
 
   public boolean isUnheard() {

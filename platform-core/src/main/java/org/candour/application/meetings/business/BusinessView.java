@@ -162,6 +162,7 @@ public record BusinessView(
     List<ItemOutcome> outcomes = new ArrayList<>();
     if (canRecord && isUnderWay()) {
       outcomes.add(ItemOutcome.NOTED);
+      outcomes.add(ItemOutcome.AGREED);
     }
     if (canRecord) {
       outcomes.add(ItemOutcome.DEFERRED);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
@@ -13,6 +14,7 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.VisibleItems;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Engine;
@@ -33,10 +35,12 @@ import org.candour.engine.validation.Authority;
  * Builds the {@link BusinessView} for a user.
  *
  * @param settledAt for confirmed minutes, the moment whose names and actions they keep
+ * @param owner names the owner of an action, given their agency and their name
  */
-public record BusinessViewBuilder(RequestContext request, Optional<Instant> settledAt) {
+public record BusinessViewBuilder(
+    RequestContext request, Optional<Instant> settledAt, BinaryOperator<String> owner) {
   public BusinessViewBuilder(RequestContext request) {
-    this(request, Optional.empty());
+    this(request, Optional.empty(), (agency, person) -> agency + ", " + person);
   }
 
   private Map<String, String> names() {
@@ -173,12 +177,13 @@ public record BusinessViewBuilder(RequestContext request, Optional<Instant> sett
                     matter.reference().orElse(""),
                     action.action(),
                     action.description().displayText(),
-                    FrameworkNames.agency(request.framework(), action.agency())
-                        + action
-                            .person()
-                            .map(person -> ", " + PersonNames.nameOf(names(), person))
-                            .orElse(""),
+                    ownerOf(action.agency(), action.person()),
                     action.by(),
                     action.state().displayText()));
+  }
+
+  private String ownerOf(String agencyId, Optional<PersonId> person) {
+    String agency = FrameworkNames.agency(request.framework(), agencyId);
+    return person.map(id -> owner.apply(agency, PersonNames.nameOf(names(), id))).orElse(agency);
   }
 }

@@ -56,6 +56,7 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
     String text =
         switch (closed.outcome()) {
           case NOTED -> "Noted.";
+          case AGREED -> "Agreed.";
           case DEFERRED -> "Deferred to the next meeting.";
           case REFERRED -> "Referred to the " + bodyName(closed.to().orElse("")) + ".";
           case REMOVED -> "Removed from the agenda.";

@@ -26,7 +26,7 @@ import org.candour.engine.meetings.Invitees.Invitee;
 import org.candour.engine.meetings.MinutesConfirmers;
 
 /** Lists who came to a meeting and who did not. This is the only place that gives their roles. */
-record AttendanceRows(MinutesGenerator of) {
+record AttendanceRows(MinutesGenerator of, ItemAttendance byItem) {
 
   List<Row> all() {
     List<PersonId> chaired = new MinutesConfirmers(of.bodyFile(), of.meeting()).chaired();
@@ -129,6 +129,7 @@ record AttendanceRows(MinutesGenerator of) {
     if (attendee.mode() == MeetingMode.REMOTE && of.meeting().mode() != MeetingMode.REMOTE) {
       marks.add("online");
     }
+    marks.addAll(byItem.marks(attendee.person()));
     return marks.isEmpty() ? "" : " (" + String.join(", ", marks) + ")";
   }
 

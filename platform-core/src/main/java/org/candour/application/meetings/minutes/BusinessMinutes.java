@@ -8,15 +8,17 @@ import java.util.stream.Stream;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
+import org.candour.domain.quorum.vote.RecordedVotes;
+import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessItem;
 
 /** Writes the minutes of a meeting's ordinary business. */
-record BusinessMinutes(BusinessView view) {
+record BusinessMinutes(BusinessView view, MinutesLayout layout) {
 
-  List<Passage> of(BusinessView.Item item, Optional<Row> inquorate) {
+  List<Passage> of(BusinessView.Item item, Optional<Row> inquorate, Optional<Row> present) {
     List<Passage> passages = new ArrayList<>();
     Optional.of(labels(item))
         .filter(text -> !text.isEmpty())
@@ -26,13 +28,14 @@ record BusinessMinutes(BusinessView view) {
       passages.add(new Passage.Words(item.item().details().summary()));
     }
     List<Row> rows = new ArrayList<>();
+    present.ifPresent(rows::add);
     if (!item.item().interests().isEmpty()) {
       rows.add(
           ItemPassages.withdrew(
               item.item().interests().stream().map(view::name).sorted().toList()));
     }
     inquorate.ifPresent(rows::add);
-    item.motions().forEach(motion -> rows.addAll(rows(motion)));
+    item.motions().forEach(motion -> rows.addAll(rows(motion, item)));
     item.outcome()
         .ifPresent(
             outcome ->
@@ -85,14 +88,30 @@ record BusinessMinutes(BusinessView view) {
         .collect(Collectors.joining(" "));
   }
 
-  private List<Row> rows(BusinessView.Motion motion) {
+  /** Minutes say what the meeting did, and not what its policy lacks. */
+  private String count(BusinessView.Motion motion, BusinessView.Item item) {
+    if (layout.isBefore(MinutesLayout.GUEST_CHAIRS) || item.sitting().hasVotingRule()) {
+      return motion.count();
+    }
+    return motion.votes().isEmpty()
+        ? "The chair declared the result without a count."
+        : new RecordedVotes(
+                    motion.votes().stream()
+                        .map(vote -> new Vote(vote.person(), vote.seat(), vote.ballot()))
+                        .toList(),
+                    false)
+                .summary()
+            + ". The chair declared the result.";
+  }
+
+  private List<Row> rows(BusinessView.Motion motion, BusinessView.Item item) {
     List<Passage> wording = new ArrayList<>(List.of(new Passage.Words(motion.wording())));
     motion.caveats().forEach(caveat -> wording.add(new Passage.Urgent(caveat)));
     List<Row> rows = new ArrayList<>();
     rows.add(new Row("Motion " + Sentence.uncapitalise(motion.result()), true, "", wording));
     rows.addAll(
         ItemPassages.votes(
-            motion.effective() ? motion.count() : "",
+            motion.effective() ? count(motion, item) : "",
             ballot ->
                 motion.votes().stream()
                     .filter(vote -> vote.ballot() == ballot)

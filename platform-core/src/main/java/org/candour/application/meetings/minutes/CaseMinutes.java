@@ -36,7 +36,7 @@ import org.candour.engine.validation.KnownEntry;
  * Writes the minutes of an item about a case. Answers are laid out by their type and length, so no
  * later change of meaning can reword them.
  */
-record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
+record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> present) {
   /** The most characters in an answer in the table of points. */
   private static final int LONGEST_POINT = 40;
 
@@ -83,6 +83,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
       passages.add(new Passage.Labelled(rows));
     }
     minuted.decided().forEach(known -> passages.addAll(passages(known)));
+    present.ifPresent(row -> passages.add(new Passage.Labelled(List.of(row))));
     if (!minuted.withdrew().isEmpty()) {
       passages.add(new Passage.Labelled(List.of(ItemPassages.withdrew(minuted.withdrew()))));
     }
@@ -93,6 +94,9 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate) {
   }
 
   private String withoutDecision() {
+    if (minuted.item().isDeferred()) {
+      return "Deferred to another meeting.";
+    }
     return minuted
             .view()
             .assessment()

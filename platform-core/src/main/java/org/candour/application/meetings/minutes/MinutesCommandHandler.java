@@ -16,6 +16,7 @@ import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.meetings.BodyJournal;
+import org.candour.application.messaging.mail.ConfirmedMinutesNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.MinutesMailRenderer;
@@ -223,6 +224,8 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     assignTo(sent.filter(waiting -> !answerMinutes.confirms()).map(Submission::by), entry);
     if (answerMinutes.confirms()) {
       new MinutedDuties(context, body, meeting).complete();
+      new ConfirmedMinutesNotifier(MailEnqueuer.of(context.request()))
+          .enqueue(body, meeting, views().status().confirmed().size());
     }
   }
 

@@ -114,7 +114,8 @@ record MinutesGenerator(
   }
 
   BusinessView business() {
-    return new BusinessViewBuilder(request, confirmedAt).forMinutes(bodyFile, meeting);
+    return new BusinessViewBuilder(request, confirmedAt, layout::owner)
+        .forMinutes(bodyFile, meeting);
   }
 
   String name(PersonId person) {

@@ -68,7 +68,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
         first ? known.stream().flatMap(entry -> action(entry, item, view)).toList() : List.of());
   }
 
-  private Stream<PersonId> stoodAside(ItemStanding item) {
+  Stream<PersonId> stoodAside(ItemStanding item) {
     Set<PersonId> kept =
         of.bodyFile()
             .conflicted(
@@ -107,9 +107,13 @@ record MinutesItemGenerator(MinutesGenerator of) {
         ? Stream.of(
             List.of(
                 actionAgreed.displayTextOf(ActionAgreed.TEXT),
-                view.framework().register().agencyName(actionAgreed.agency())
-                    + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
+                owner(actionAgreed, view),
                 LondonTime.format(actionAgreed.dueOn())))
         : Stream.empty();
+  }
+
+  private String owner(ActionAgreed action, CaseView view) {
+    String agency = view.framework().register().agencyName(action.agency());
+    return action.person().map(person -> of.layout().owner(agency, of.name(person))).orElse(agency);
   }
 }

@@ -11,7 +11,10 @@ public enum MinutesLayout {
   FIRST(1),
   /** Items have the agenda's numbers, and each decision has a panel. */
   NUMBERED(2),
-  /** As before, but a guest who chairs is listed once, and a discussion needs no unset quorum. */
+  /**
+   * As before, but a guest who chairs is listed once, a discussion needs no unset quorum, each item
+   * says who was there if that changed, and an owner comes before their agency.
+   */
   GUEST_CHAIRS(3);
 
   /** The layout of drafts, and so of minutes that are sent now. */
@@ -25,6 +28,11 @@ public enum MinutesLayout {
 
   boolean isBefore(MinutesLayout other) {
     return number < other.number;
+  }
+
+  /** Names the owner of an action. */
+  String owner(String agency, String person) {
+    return isBefore(GUEST_CHAIRS) ? agency + ", " + person : person + " (" + agency + ")";
   }
 
   /** Returns the number that is stored when minutes are sent. */

@@ -15,6 +15,9 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.minutes.DraftMinutesRepository;
+import org.candour.application.messaging.mail.ConfirmedMinutesNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.PersonToTell;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MinutesStatus;
@@ -33,6 +36,19 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         user,
         ReadKind.MEETING,
         request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
+  }
+
+  /** Returns whom confirming the minutes tells, if they await the caller. */
+  public List<PersonToTell> toTell(MinutesView view) {
+    return view.confirms()
+        ? queries
+            .read(
+                view.caller().user(),
+                request ->
+                    new ConfirmedMinutesNotifier(MailEnqueuer.of(request))
+                        .toTell(view.body(), view.meeting()))
+            .orElse(List.of())
+        : List.of();
   }
 
   /** Returns the minutes that await the caller. */

@@ -17,6 +17,7 @@ import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessItem;
@@ -322,7 +323,9 @@ record MinutesViewBuilder(
     view.ifPresent(
         minutesView ->
             MinutesGenerator.ofDraft(request, body, meeting).stream()
-                .flatMap(generator -> generator.meeting().items().stream())
+                .flatMap(
+                    generator ->
+                        generator.bodyFile().journal().active(AgendaEvent.ItemListed.class))
                 .filter(item -> minutesView.part(item.item()).isPresent())
                 .map(item -> item.caseId())
                 .distinct()

@@ -6,10 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesGenerator.Part;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.AgendaOrder;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -25,9 +28,10 @@ record NumberedParts(MinutesGenerator of) {
     AgendaOrder order = AgendaOrder.of(BusinessAgenda.of(of.bodyFile()), of.meeting());
     QuorumAndInterests standing = QuorumAndInterests.of(of, order, business, cases);
 
+    ItemAttendance byItem = ItemAttendance.of(of, order, business, cases);
     List<Part> parts = new ArrayList<>();
     parts.add(new Part(MinutesPart.MEETING, "Meeting details", List.of(new Passage.Words(held()))));
-    List<Passage.Labelled.Row> attendance = new ArrayList<>(new AttendanceRows(of).all());
+    List<Passage.Labelled.Row> attendance = new ArrayList<>(new AttendanceRows(of, byItem).all());
     standing.row().ifPresent(attendance::add);
     parts.add(
         new Part(MinutesPart.ATTENDANCE, "Attendance", List.of(new Passage.Labelled(attendance))));
@@ -36,7 +40,7 @@ record NumberedParts(MinutesGenerator of) {
           new Part(
               MinutesPart.QUESTIONS,
               "Questions from the public",
-              new BusinessMinutes(business).questions()));
+              new BusinessMinutes(business, of.layout()).questions()));
     }
 
     Map<String, Part> items = new HashMap<>();
@@ -45,11 +49,17 @@ record NumberedParts(MinutesGenerator of) {
       items.put(
           id,
           new Part(
-              id, item.title(), new BusinessMinutes(business).of(item, standing.inquorate(id))));
+              id,
+              item.title(),
+              new BusinessMinutes(business, of.layout())
+                  .of(item, standing.inquorate(id), byItem.row(id, item.item().interests()))));
     }
     for (MinutedCase minuted : cases) {
       String id = minuted.item().item();
-      CaseMinutes written = new CaseMinutes(minuted, standing.inquorate(id));
+      Set<PersonId> withdrew =
+          new MinutesItemGenerator(of).stoodAside(minuted.item()).collect(Collectors.toSet());
+      CaseMinutes written =
+          new CaseMinutes(minuted, standing.inquorate(id), byItem.row(id, withdrew));
       items.put(id, new Part(id, written.title(), written.passages()));
     }
     List<String> withheld = new ArrayList<>();

@@ -52,7 +52,12 @@ record QuorumAndInterests(
         .filter(item -> item.isTaken() && !item.hasOutcome(ItemOutcome.REMOVED))
         .forEach(
             item ->
-                verdicts.put(item.id(), minuted(minutes, quorum.verdict(item), !hasMotion(item))));
+                verdicts.put(
+                    item.id(),
+                    minuted(
+                        minutes,
+                        quorum.verdict(item),
+                        !hasMotion(item) && !item.hasOutcome(ItemOutcome.AGREED))));
     for (ItemStanding item : minutes.meeting().items()) {
       verdicts.put(
           item.item(),

@@ -3,6 +3,9 @@ package org.candour.application.meetings.packs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.time.EventTime;
@@ -14,8 +17,13 @@ import org.candour.engine.meetings.MeetingStatus;
  * business unit is asked to send late papers exactly when there are some to send.
  */
 public record LatePapers(RequestContext request) {
-  /** A meeting that has something to send. */
-  public record Waiting(PackTarget.OfMeeting meeting, String bodyName, EventTime startsAt) {}
+  /**
+   * A meeting that has something to send.
+   *
+   * @param cases the ids of the cases that any of it belongs to
+   */
+  public record Waiting(
+      PackTarget.OfMeeting meeting, String bodyName, EventTime startsAt, Set<String> cases) {}
 
   /** What one person could send to a meeting, until the time when it ends. */
   private record Check(Optional<Waiting> waiting, Instant until) {
@@ -24,6 +32,11 @@ public record LatePapers(RequestContext request) {
 
   /** Returns the meetings that have not ended, and have something that the caller could send. */
   public List<Waiting> waiting() {
+    return waiting(any -> true);
+  }
+
+  /** The same, checking only some meetings. */
+  public List<Waiting> waiting(Predicate<PackTarget.OfMeeting> wanted) {
     if (!request.caller().inBusinessUnit() || !PackService.canCreate(request.caller())) {
       return List.of();
     }
@@ -31,6 +44,7 @@ public record LatePapers(RequestContext request) {
         .repository(PackRepository.class)
         .sentForMeetingsFrom(request.partnership(), LondonTime.startOf(request.today()))
         .stream()
+        .filter(sent -> wanted.test(sent.target()))
         .map(this::recentCheck)
         .filter(check -> request.now().isBefore(check.until()))
         .flatMap(check -> check.waiting().stream())
@@ -47,15 +61,22 @@ public record LatePapers(RequestContext request) {
 
   private Check check(PackTarget.OfMeeting target) {
     return PackContent.of(request, target, request.now())
-        .filter(content -> !PackPreparer.of(request, target, content).unsent().isEmpty())
-        .flatMap(PackContent::atMeeting)
-        .filter(meeting -> !meeting.status().cancelled())
-        .map(meeting -> new Check(Optional.of(waiting(target, meeting.status())), end(meeting)))
+        .map(content -> check(target, content))
         .orElse(Check.NOTHING);
   }
 
-  private static Waiting waiting(PackTarget.OfMeeting target, MeetingStatus status) {
-    return new Waiting(target, status.bodyName(), status.startsAt());
+  private Check check(PackTarget.OfMeeting target, PackContent content) {
+    List<PackedPart> unsent = PackPreparer.of(request, target, content).unsent();
+    MeetingView meeting = content.atMeeting().orElseThrow();
+    MeetingStatus status = meeting.status();
+    if (unsent.isEmpty() || status.cancelled()) {
+      return Check.NOTHING;
+    }
+    Set<String> cases =
+        unsent.stream().map(PackedPart::caseId).collect(Collectors.toUnmodifiableSet());
+    return new Check(
+        Optional.of(new Waiting(target, status.bodyName(), status.startsAt(), cases)),
+        end(meeting));
   }
 
   private static Instant end(MeetingView meeting) {

@@ -5,8 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.worker.FileContent;
@@ -39,6 +42,7 @@ record PackBooklet(
    * @param old the layout that this replaces, which gives the room for any part that is withheld
    */
   Booklet onNewPages(Optional<PackLayout> old) {
+    Set<String> joined = itemsWithOneSection(index -> old.isEmpty());
     Map<String, Place> before = new HashMap<>();
     old.ifPresent(layout -> layout.slots().forEach(slot -> before.put(slot.key(), slot.place())));
     List<Booklet.Part> parts = new ArrayList<>();
@@ -51,14 +55,13 @@ record PackBooklet(
         parts.add(unprinted(place.flatMap(Place::unfit).orElse(UnprintableReason.TRANSCRIBED)));
       } else {
         boolean runsOn =
-            IntStream.range(i + 1, papers.keys().size())
-                .mapToObj(papers::at)
-                .filter(next -> next.map(PackBooklet::isPrinted).orElse(true))
-                .findFirst()
-                .flatMap(next -> next)
-                .filter(next -> PackParts.runsInto(part.get(), next))
+            nextPrinted(i)
+                .filter(
+                    next ->
+                        PackParts.runsInto(part.get(), next)
+                            || (old.isEmpty() && recordsFollowReturns(part.get(), next)))
                 .isPresent();
-        parts.add(printed(part.get(), 0, true).runningOn(runsOn));
+        parts.add(printed(part.get(), 0, true, joined).runningOn(runsOn));
       }
     }
     return booklet(parts, 0, old.isPresent());
@@ -67,6 +70,8 @@ record PackBooklet(
   /** A file that was left out stays out, even if a smaller copy would have room for it. */
   Booklet on(PackLayout layout) {
     List<Booklet.Part> parts = new ArrayList<>();
+    Set<String> joined =
+        itemsWithOneSection(index -> layout.slots().get(index).place().height() > 0);
     int runStart = 0;
     for (int i = 0; i < layout.slots().size(); i++) {
       Place place = layout.slots().get(i).place();
@@ -79,12 +84,50 @@ record PackBooklet(
       parts.add(
           papers
               .at(i)
-              .map(part -> printed(part, pages, !place.remarks().contains(Remark.SIMPLIFIED)))
+              .map(
+                  part ->
+                      printed(part, pages, !place.remarks().contains(Remark.SIMPLIFIED), joined))
               .orElseGet(() -> withheld(pages))
               .withHeight(place.height()));
       runStart = place.height() > 0 ? runStart : 0;
     }
     return booklet(parts, layout.frontPages(), layout.repaged());
+  }
+
+  /** Returns the part that is printed after a position, unless the user may not read it. */
+  private Optional<PackedPart> nextPrinted(int index) {
+    return IntStream.range(index + 1, papers.keys().size())
+        .mapToObj(papers::at)
+        .filter(next -> next.map(PackBooklet::isPrinted).orElse(true))
+        .findFirst()
+        .flatMap(next -> next);
+  }
+
+  /** Other records are often one line, which should not take a page of its own. */
+  private static boolean recordsFollowReturns(PackedPart part, PackedPart next) {
+    return part.item().equals(next.item())
+        && part.kind() == PackedPart.Kind.RETURN
+        && next.kind() == PackedPart.Kind.RECORD;
+  }
+
+  /** Returns the items whose returns and other records share their pages, and so their title. */
+  private Set<String> itemsWithOneSection(IntPredicate runsOn) {
+    return IntStream.range(0, papers.keys().size())
+        .filter(runsOn)
+        .boxed()
+        .flatMap(
+            index ->
+                papers
+                    .at(index)
+                    .filter(PackBooklet::isPrinted)
+                    .filter(
+                        part ->
+                            nextPrinted(index)
+                                .filter(next -> recordsFollowReturns(part, next))
+                                .isPresent())
+                    .stream())
+        .map(PackedPart::item)
+        .collect(Collectors.toSet());
   }
 
   private static boolean isPrinted(PackedPart part) {
@@ -103,7 +146,7 @@ record PackBooklet(
     return new Booklet(titles.title(), titles.marking(), titles.number(), cover, parts);
   }
 
-  private Booklet.Part printed(PackedPart part, int pages, boolean convert) {
+  private Booklet.Part printed(PackedPart part, int pages, boolean convert, Set<String> joined) {
     Body body =
         part.file()
             .<Body>map(
@@ -116,7 +159,9 @@ record PackBooklet(
                         : new Body.Written(part.passages()));
     return new Booklet.Part(
         papers.header(Optional.of(part)),
-        papers.pageTitle(part),
+        part.kind() == PackedPart.Kind.RETURN && joined.contains(part.item())
+            ? "Returns and other records"
+            : papers.pageTitle(part),
         papers.pageSubtitle(part),
         body,
         pages);

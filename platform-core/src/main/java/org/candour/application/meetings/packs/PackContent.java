@@ -83,7 +83,7 @@ record PackContent(
       RequestContext request, PackTarget target, Instant made, DeclaredMeanings meanings) {
     return target instanceof PackTarget.OfMeeting ofMeeting
         ? new MeetingViewLoader(request)
-            .of(ofMeeting.body(), ofMeeting.meeting())
+            .of(ofMeeting.body(), ofMeeting.meeting(), made)
             .map(view -> ofMeeting(request, ofMeeting, view, made, meanings))
         : request
             .open(((PackTarget.OfReview) target).reference())
@@ -253,7 +253,8 @@ record PackContent(
   private static List<PackedPart> fileParts(
       RequestContext request, String body, List<JournalEntry> entries, String group, Instant made) {
     return filesInOrder(request, Ids.ofBody(body), entries).stream()
-        .filter(file -> file.state() == FileView.State.OPENS && !file.attached().isAfter(made))
+        .flatMap(file -> file.versionAt(made).stream())
+        .filter(file -> file.state() == FileView.State.OPENS)
         .map(
             file ->
                 new PackedPart(

@@ -4,8 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PersonId;
@@ -35,11 +38,37 @@ public record PackDispatch(
     suggested = Map.copyOf(suggested);
   }
 
-  /** Returns the questions that the sender must answer, because the pack does not. */
+  /**
+   * Returns the questions that the sender must answer, because the pack does not. A yes or no that
+   * several cases ask is asked about each.
+   */
   public List<PathwayQuestion> openQuestions() {
     return questions.stream()
         .filter(question -> !suggested.containsKey(question.field().id()))
+        .flatMap(this::forEachCase)
         .toList();
+  }
+
+  private Stream<PathwayQuestion> forEachCase(PathwayQuestion question) {
+    String id = question.field().id();
+    List<String> references =
+        tasks.stream()
+            .filter(task -> task.obstacle().isEmpty() && task.asks().contains(id))
+            .map(Task::reference)
+            .distinct()
+            .sorted()
+            .toList();
+    boolean excusesAnother =
+        questions.stream().anyMatch(other -> other.unlessAnswered().equals(Optional.of(id)));
+    if (references.size() < 2 || question.field().kind() != FieldKind.YES_NO || excusesAnother) {
+      return Stream.of(question);
+    }
+    return references.stream()
+        .map(
+            reference ->
+                question.renamed(
+                    PackCommand.SendPack.keyFor(id, reference),
+                    reference + ": " + question.field().label()));
   }
 
   /** Whether the pack lacks something that the policy allows it to lack only with a reason. */
@@ -72,6 +101,7 @@ public record PackDispatch(
    * A task of sending the papers.
    *
    * @param obstacle why sending the pack will not complete it; empty if it will
+   * @param asks the ids of its questions
    */
   public record Task(
       String reference,
@@ -79,5 +109,6 @@ public record PackDispatch(
       String step,
       String name,
       List<String> guidance,
-      Optional<String> obstacle) {}
+      Optional<String> obstacle,
+      List<String> asks) {}
 }

@@ -120,8 +120,9 @@ record PackMeeting(
             .filter(entry -> !entry.metadata().recorded().isAfter(made))
             .flatMap(
                 entry ->
-                    entry.event() instanceof AgendaEvent.ItemConcluded event
-                        ? Stream.of(event.item())
+                    entry.event() instanceof AgendaEvent.ItemConcluded
+                            || entry.event() instanceof AgendaEvent.ItemDeferred
+                        ? Stream.of(((AgendaEvent) entry.event()).item())
                         : Stream.<String>empty())
             .collect(Collectors.toSet());
     Set<String> open =

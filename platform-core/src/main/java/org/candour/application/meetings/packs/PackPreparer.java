@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingItemRow;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.rule.Reason;
 
@@ -138,7 +140,33 @@ record PackPreparer(
   private boolean readsEveryCaseIn(PackRow row) {
     Set<String> cases =
         content.parts().stream().map(PackedPart::caseId).collect(Collectors.toSet());
-    return row.keys().flatMap(key -> PackedPart.caseOf(key).stream()).allMatch(cases::contains);
+    return casesIn(row).allMatch(id -> cases.contains(id) || wasTakenOff(id));
+  }
+
+  private static Stream<String> casesIn(PackRow row) {
+    return row.keys().flatMap(key -> PackedPart.caseOf(key).stream()).distinct();
+  }
+
+  private boolean wasTakenOff(String caseId) {
+    if (!(target instanceof PackTarget.OfMeeting meeting)) {
+      return false;
+    }
+    return request
+        .tx()
+        .meetings()
+        .items(request.partnership(), meeting.body(), meeting.meeting())
+        .stream()
+        .filter(item -> item.caseId().equals(caseId))
+        .allMatch(MeetingItemRow::isRemoved);
+  }
+
+  /**
+   * Whether sending would deliver nothing, or only a draft about cases that have been taken off.
+   */
+  boolean hasNothingToSend() {
+    return pending().isEmpty()
+        && (packs.isEmpty()
+            || draft().filter(row -> casesIn(row).anyMatch(this::wasTakenOff)).isPresent());
   }
 
   private boolean isCurrent(PackRow draft) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.LoadedCase;
@@ -87,7 +88,8 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
                         task.status().step().id(),
                         task.status().step().taskName(),
                         task.status().step().labels().guidance(),
-                        task.obstacle()))
+                        task.obstacle(),
+                        questions(task).stream().map(question -> question.field().id()).toList()))
             .toList(),
         List.copyOf(questions.values()),
         suggestedAnswers(tasks),
@@ -138,12 +140,13 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
     if (meeting().status().cancelled()) {
       throw refused("This meeting is cancelled.", "Book another meeting and create its pack.");
     }
-    if (preparer.packs().isEmpty() && preparer.pending().isEmpty()) {
+    if (preparer.hasNothingToSend()) {
       throw refused("There are no papers to send.", "Put a case or an item on the agenda first.");
     }
     RollbackException.refuseIfAny(preparer.obstacle());
+    PackDispatch dispatch = preview();
     Set<String> asked =
-        preview().questions().stream()
+        Stream.concat(dispatch.questions().stream(), dispatch.openQuestions().stream())
             .map(question -> question.field().id())
             .collect(Collectors.toSet());
     if (PackStatus.of(preparer.packs()).sent().isEmpty() && !asked.containsAll(answers.keySet())) {
@@ -194,6 +197,11 @@ record PackSender(RequestContext request, PackTarget.OfMeeting target, PackPrepa
   /** A sender who does not own the task reports it on the owner's behalf. */
   private void complete(CommandContext context, PapersTask task, Map<String, Value> answers) {
     Map<String, Value> own = new HashMap<>(answers);
+    for (PathwayQuestion question : questions(task)) {
+      String id = question.field().id();
+      Optional.ofNullable(answers.get(PackCommand.SendPack.keyFor(id, task.row().reference())))
+          .ifPresent(answer -> own.put(id, answer));
+    }
     knownAnswers(task).forEach((id, yes) -> own.putIfAbsent(id, new Value.YesNo(yes)));
     own.keySet()
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());

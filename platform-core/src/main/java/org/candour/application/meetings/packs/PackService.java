@@ -168,15 +168,18 @@ public class PackService {
 
   /** Returns how far a meeting's papers have got. The caller has already opened the meeting. */
   public PackStatus status(TenantUser user, PackTarget.OfMeeting target) {
-    return queries
-        .read(
-            user,
-            request ->
-                PackStatus.of(
-                    request
-                        .repository(PackRepository.class)
-                        .of(request.partnership(), Ids.ofBody(target.body()), target.about())))
-        .orElse(PackStatus.NONE);
+    return queries.read(user, request -> status(request, target)).orElse(PackStatus.NONE);
+  }
+
+  private static PackStatus status(RequestContext request, PackTarget.OfMeeting target) {
+    PackStatus status =
+        PackStatus.of(
+            request
+                .repository(PackRepository.class)
+                .of(request.partnership(), Ids.ofBody(target.body()), target.about()));
+    return status.sent().isPresent() && !new LatePapers(request).waiting(target::equals).isEmpty()
+        ? status.withLateWaiting()
+        : status;
   }
 
   /** Returns what sending a meeting's pack would do. Empty for users outside the business unit. */

@@ -13,10 +13,18 @@ import java.util.Optional;
  * @param sent when the latest of them was sent; empty if it has not been
  * @param readable whether the latest of them has been built
  * @param firstWith the number of the first pack with papers for each case, by its id
+ * @param firstSent when the first of them was sent; empty if it has not been
+ * @param lateWaiting whether the viewer has late papers to send
  */
 public record PackStatus(
-    int packs, Optional<Instant> sent, boolean readable, Map<String, Integer> firstWith) {
-  public static final PackStatus NONE = new PackStatus(0, Optional.empty(), false, Map.of());
+    int packs,
+    Optional<Instant> sent,
+    boolean readable,
+    Map<String, Integer> firstWith,
+    Optional<Instant> firstSent,
+    boolean lateWaiting) {
+  public static final PackStatus NONE =
+      new PackStatus(0, Optional.empty(), false, Map.of(), Optional.empty(), false);
 
   static PackStatus of(List<PackRow> rows) {
     Map<String, Integer> firstWith = new HashMap<>();
@@ -34,7 +42,13 @@ public record PackStatus(
                     latest.number(),
                     latest.sent(),
                     latest.layout().isPresent(),
-                    Map.copyOf(firstWith)))
+                    Map.copyOf(firstWith),
+                    rows.get(0).sent(),
+                    false))
         .orElse(NONE);
+  }
+
+  PackStatus withLateWaiting() {
+    return new PackStatus(packs, sent, readable, firstWith, firstSent, true);
   }
 }

@@ -509,9 +509,8 @@ record ReviewPartsBuilder(
 
   /** Returns the version of the file that was the newest when the pack was created. */
   private Optional<PackedPart> file(FileView newest) {
-    return Stream.concat(Stream.of(newest), newest.earlier().stream())
-        .filter(file -> !file.attached().isAfter(snapshot.made()))
-        .findFirst()
+    return newest
+        .versionAt(snapshot.made())
         .filter(file -> file.state() == FileView.State.OPENS)
         .map(
             file ->

@@ -28,6 +28,14 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender, Map<String, Cas
               MinutesMailRenderer::isMinutes,
               NO_CASE,
               mail -> new MinutesMailRenderer(mail.context()).render(mail.row())),
+          about(
+              ConfirmedMinutesNotifier::handles,
+              NO_CASE,
+              mail -> new ConfirmedMinutesNotifier(mail.context()).render(mail.row())),
+          ofKind(
+              MailKind.REARRANGED,
+              NO_CASE,
+              mail -> new ChairChangeNotifier(mail.context()).render(mail.row())),
           new Notification(
               PublicMeetingNotifier::handles,
               NO_CASE,

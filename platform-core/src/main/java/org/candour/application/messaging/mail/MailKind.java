@@ -26,7 +26,9 @@ public enum MailKind {
    * file.
    */
   MEETING("Meeting", "mail about a meeting"),
-  /** The pack for a meeting is ready to read. Sent as a separate email. */
+  /** The chair moved or cancelled a meeting, which the business unit must know. */
+  REARRANGED("Meeting moved or cancelled by the chair", "mail about a meeting"),
+  /** The pack or the confirmed minutes of a meeting can be read. Sent as a separate email. */
   PAPERS("Meeting papers", "mail about a meeting"),
   /** The receipt or outcome of a public referral, for a person who is not a user. */
   REFERRAL("Reply to a public referral", "mail about a referral"),

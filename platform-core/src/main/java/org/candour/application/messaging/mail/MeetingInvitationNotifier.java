@@ -1,5 +1,6 @@
 package org.candour.application.messaging.mail;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,10 +13,12 @@ import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
 import org.candour.domain.journal.MeetingEvent.MeetingDetailsSet;
 import org.candour.domain.journal.MeetingEvent.MeetingRescheduled;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
@@ -133,17 +136,65 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
   }
 
   private static int changes(String meeting, List<JournalEntry> journal) {
-    return (int)
-        journal.stream()
-            .filter(JournalEntry::effective)
-            .map(JournalEntry::event)
-            .filter(
-                event ->
-                    (event instanceof MeetingRescheduled moved && moved.meeting().equals(meeting))
-                        || (event instanceof MeetingDetailsSet meetingLinked
-                            && meetingLinked.meeting().equals(meeting))
-                        || (event instanceof MeetingCancelled off && off.meeting().equals(meeting)))
-            .count();
+    return (int) changesIn(meeting, journal).count();
+  }
+
+  private static Stream<JournalEntry> changesIn(String meeting, List<JournalEntry> journal) {
+    return journal.stream()
+        .filter(JournalEntry::effective)
+        .filter(
+            entry ->
+                entry.event() instanceof MeetingEvent event
+                    && event.meeting().equals(meeting)
+                    && (event instanceof MeetingRescheduled
+                        || event instanceof MeetingDetailsSet
+                        || event instanceof MeetingCancelled));
+  }
+
+  /** Returns a meeting's start as these entries left it. They must include its booking. */
+  static EventTime startAfter(String meeting, Stream<JournalEntry> entries) {
+    return entries
+        .filter(JournalEntry::effective)
+        .map(JournalEntry::event)
+        .flatMap(
+            event -> {
+              if (event instanceof MeetingEvent.MeetingCalled called
+                  && called.meeting().equals(meeting)) {
+                return Stream.of(called.startsAt());
+              }
+              return event instanceof MeetingRescheduled moved && moved.meeting().equals(meeting)
+                  ? Stream.of(moved.startsAt())
+                  : Stream.<EventTime>empty();
+            })
+        .reduce((earlier, later) -> later)
+        .orElseThrow();
+  }
+
+  /** Returns the start that the recipient was last given, if the meeting has since moved. */
+  private static Optional<EventTime> movedFrom(
+      MeetingStatus meeting, List<OutboxRow> own, List<JournalEntry> journal) {
+    return own.stream()
+        .filter(row -> row.state() == OutboxRow.State.SENT)
+        .map(row -> InvitationRevision.of(row).changes())
+        .max(Comparator.naturalOrder())
+        .flatMap(told -> changesIn(meeting.meeting(), journal).skip(told).findFirst())
+        .map(
+            next ->
+                startAfter(
+                    meeting.meeting(),
+                    journal.stream().filter(entry -> entry.sequence() < next.sequence())))
+        .filter(start -> !start.equals(meeting.startsAt()));
+  }
+
+  private static RenderedMail.Invitation.Reply reply(PersonId person, Invitees invitees) {
+    return invitees
+        .of(person)
+        .map(
+            invitee ->
+                invitee.reply().isPresent()
+                    ? RenderedMail.Invitation.Reply.GIVEN
+                    : RenderedMail.Invitation.Reply.NEEDED)
+        .orElse(RenderedMail.Invitation.Reply.BY_MEMBER);
   }
 
   /**
@@ -164,7 +215,8 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
         || (!revision.isRemoval() && revision.changes() != changes(meeting, journal.entries()))) {
       return Optional.empty();
     }
-    return Engine.assess(bodyFile(body, meeting, journal), meeting, context.now())
+    BodyFile bodyFile = bodyFile(body, meeting, journal);
+    return Engine.assess(bodyFile, meeting, context.now())
         .filter(status -> context.now().isBefore(LondonTime.endOf(status.startsAt().day())))
         .filter(
             status -> revision.isRemoval() || status.cancelled() || hasRole(row.person(), status))
@@ -180,7 +232,9 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                     status.bodyName(),
                     revision.isRemoval()
                         ? MeetingDetails.NONE
-                        : MeetingDetails.of(meeting, journal.entries()).heldAs(status.mode())));
+                        : MeetingDetails.of(meeting, journal.entries()).heldAs(status.mode()),
+                    movedFrom(status, own, journal.entries()),
+                    reply(row.person(), new Invitees(bodyFile, status))));
   }
 
   private static boolean isCurrent(InvitationRevision revision, List<OutboxRow> own) {

@@ -100,6 +100,7 @@ public record RenderedMail(
    * @param uid the identifier, which is stable across changes
    * @param number the revision number, incremented on each change
    * @param title the name of the body that meets
+   * @param movedFrom the start that the recipient was last given, if it has changed
    */
   public record Invitation(
       String uid,
@@ -109,7 +110,16 @@ public record RenderedMail(
       EventTime startsAt,
       MeetingMode mode,
       String title,
-      MeetingDetails details) {
+      MeetingDetails details,
+      Optional<EventTime> movedFrom,
+      Reply reply) {
+    /** Whether the recipient has a reply to give. */
+    public enum Reply {
+      NEEDED,
+      GIVEN,
+      /** The recipient is a deputy, for whom the member replies. */
+      BY_MEMBER
+    }
 
     /** What the message tells its recipient. */
     public enum Kind {

@@ -66,6 +66,7 @@ public record CaseTaskList(CaseView view, List<Row> rows) {
         Stream.of(
                 TaskQuery.personalIn(request, opened, ownTasks),
                 returns.additional(),
+                IncomingTasks.latePapersOf(request, view, opened.caseFile().journal()),
                 IncomingTasks.inCases(request, incomingLists(opened, view)))
             .flatMap(Function.identity());
     return of(view, returns, others.filter(task -> task.reference().equals(view.reference())));

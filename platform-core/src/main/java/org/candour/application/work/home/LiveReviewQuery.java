@@ -191,7 +191,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
         all.stream()
             .filter(listed -> listed.item().caseId().equals(review.inCase().id()))
             .filter(listed -> listed.item().review().equals(Optional.of(review.row().review())))
-            .filter(listed -> !listed.item().hasLeft())
+            .filter(listed -> !listed.item().isOffAgenda())
             .map(CaseMeetingRow::meeting)
             .filter(meeting -> !meeting.cancelled())
             .toList();

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.assurance.learning.SharedLearning;
 import org.candour.application.assurance.learning.SharingService;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListedTask;
@@ -30,7 +32,9 @@ import org.candour.application.reviews.publication.MeetingPublisher;
 import org.candour.application.reviews.publication.WithheldFiles;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.tasks.PackTask;
 import org.candour.engine.tasks.TaskOwner;
+import org.candour.engine.validation.Journal;
 
 /** Finds what other people have sent the caller to decide, confirm or change. */
 public record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeList> withRows) {
@@ -215,17 +219,43 @@ public record IncomingTasks(RequestContext request, AccessScope scope, Set<HomeL
   }
 
   private Stream<ListedTask> latePapers() {
-    return new LatePapers(request)
-        .waiting().stream()
-            .map(
-                late ->
-                    new ListedTask(
-                        Kind.LATE_PAPERS,
-                        "Send the late papers",
-                        late.bodyName() + ", " + late.startsAt().displayText(),
-                        TaskPaths.of(
-                            "meetings", late.meeting().body(), late.meeting().meeting(), "packs"),
-                        Timing.WAITING));
+    return new LatePapers(request).waiting().stream().map(late -> rowOf(late, ""));
+  }
+
+  /** Returns a row for each of a case's coming meetings to which it has late papers to send. */
+  public static Stream<ListedTask> latePapersOf(
+      RequestContext request, CaseView view, Journal journal) {
+    Set<String> meetings =
+        view.meetings().stream()
+            .filter(link -> !link.concluded() && !link.startsAt().day().isBefore(request.today()))
+            .filter(
+                link ->
+                    view.assessment()
+                        .review(link.review())
+                        .filter(
+                            review ->
+                                !PackTask.isOutstanding(
+                                    journal, review, link.step(), link.meeting()))
+                        .isPresent())
+            .map(CaseView.MeetingLink::meeting)
+            .collect(Collectors.toSet());
+    return meetings.isEmpty()
+        ? Stream.empty()
+        : new LatePapers(request)
+            .waiting(target -> meetings.contains(target.meeting())).stream()
+                .filter(late -> late.cases().contains(view.id()))
+                .map(late -> rowOf(late, view.reference()));
+  }
+
+  private static ListedTask rowOf(LatePapers.Waiting late, String reference) {
+    return new ListedTask(
+        Kind.LATE_PAPERS,
+        "Send the late papers",
+        reference,
+        late.bodyName() + ", " + late.startsAt().displayText(),
+        "",
+        TaskPaths.of("meetings", late.meeting().body(), late.meeting().meeting(), "packs"),
+        Timing.WAITING);
   }
 
   private Stream<ListedTask> publicMeetings() {

@@ -85,8 +85,9 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
         subject,
         String.join(". ", notes),
         TaskPaths.step(caller, reference, task.review(), task.step()),
-        Timing.of(task, order)
-            .showing(NEEDS_ATTENTION.filter(any -> task.kind() == Task.Kind.RECHECK)),
+        task.kind() == Task.Kind.RECHECK
+            ? Timing.of(task, order).showing(NEEDS_ATTENTION)
+            : Timing.of(task, order),
         Optional.of(task),
         Details.of(Source.CASE, task.owner().label(), true));
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
@@ -25,10 +26,16 @@ import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.PersonRow;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.business.BusinessService;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView.State;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.PlainPassages;
@@ -40,6 +47,8 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.quorum.vote.Ballot;
@@ -49,6 +58,7 @@ import org.candour.domain.time.OnDate;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.tasks.Task;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -149,7 +159,7 @@ class MinutesTest {
                 MeetingMode.IN_ROOM,
                 "reviewer"));
     assertThat(text(held.seenBy("manager")))
-        .containsSubsequence("In attendance", "rita, reviewer")
+        .containsSubsequence("In attendance", "rita (joined after item 1), reviewer")
         .doesNotContain("No agency");
   }
 
@@ -708,5 +718,240 @@ class MinutesTest {
             held.decided().reference(),
             new ActionCommand.AgreeActions(
                 "review-1", Optional.empty(), Optional.empty(), Optional.empty(), List.of(action)));
+  }
+
+  @Test
+  void say_who_was_there_for_each_item_once_anyone_joins_or_leaves(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    String meeting = done(at.book(new AtInstant(PanelFixture.TEN))).status().meeting();
+    Fixture held = new Fixture(new DecidedCase(at, "", meeting), at.minutes(50));
+    at.minutes(1).arrive(meeting, "director");
+    at.minutes(1).arrive(meeting, "inspector");
+    note(at.minutes(10), meeting, "Budget");
+    assertThat(words(held.seenBy("manager"))).doesNotContain("Present for", "left", "joined");
+
+    at.minutes(15).execute(meeting, new AttendanceCommand.Depart(new PersonId("inspector")));
+    at.minutes(16).arrive(meeting, "nurse");
+    note(at.minutes(20), meeting, "Training");
+
+    assertThat(words(held.seenBy("manager")))
+        .containsSubsequence(
+            "nurse (joined after item 1)",
+            "inspector (left after item 1)",
+            "1. Budget",
+            "Present for this item",
+            "director and inspector",
+            "2. Training",
+            "Present for this item",
+            "director and nurse");
+  }
+
+  private static void note(PanelFixture at, String meeting, String title) {
+    BusinessService business = at.casework().business();
+    List<BusinessView.Item> items =
+        done(business.execute(
+                at.user("manager"),
+                "panel",
+                meeting,
+                new BusinessCommand.AddItem(
+                    title, "", Optional.empty(), false, "", Optional.empty()),
+                CommandOptions.now()))
+            .items();
+    done(
+        business.execute(
+            at.user("manager"),
+            "panel",
+            meeting,
+            new BusinessCommand.CloseItem(
+                items.get(items.size() - 1).item().id(),
+                BusinessEvent.ItemOutcome.NOTED,
+                Optional.empty(),
+                ""),
+            CommandOptions.now()));
+  }
+
+  @Test
+  void name_the_owner_of_an_action_before_their_agency(TestStore db) {
+    Fixture held = Fixture.on(db);
+    var action =
+        new ActionCommand.AgreeActions.Agreed(
+            "Check the rota.",
+            "police",
+            Optional.of(new PersonId("inspector")),
+            LocalDate.of(2026, 12, 1));
+    held.at()
+        .onCase(
+            "manager",
+            held.decided().reference(),
+            new ActionCommand.AgreeActions(
+                "review-1", Optional.empty(), Optional.empty(), Optional.empty(), List.of(action)));
+    assertThat(words(held.seenBy("manager"))).contains("inspector (Northshire Police)");
+  }
+
+  @Test
+  void record_a_deferral_after_which_the_case_needs_another_meeting(TestStore db) {
+    PanelFixture before = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(before);
+    MeetingStatus booked = done(before.book(new AtInstant(PanelFixture.TEN), reference)).status();
+    String meeting = booked.meeting();
+    String item = booked.items().get(0).item();
+    AgendaCommand defer = new AgendaCommand.DeferItem(item);
+    assertThat(
+            refusals(
+                before
+                    .casework()
+                    .meetings()
+                    .execute(
+                        before.user("manager"), "panel", meeting, defer, CommandOptions.now())))
+        .containsExactly("This meeting has not started, so it cannot defer a case.");
+    PanelFixture at = before.minutes(5);
+    List.of("director", "inspector", "nurse").forEach(member -> at.arrive(meeting, member));
+
+    at.execute(meeting, defer);
+
+    assertThat(words(new Fixture(new DecidedCase(at, reference, meeting), at).seenBy("manager")))
+        .contains("Deferred to another meeting.")
+        .doesNotContain("No decision was recorded.");
+    assertThat(at.view("manager", reference).tasks())
+        .extracting(shown -> shown.task().kind())
+        .contains(Task.Kind.BOOK)
+        .doesNotContain(Task.Kind.DECIDE_AT_MEETING, Task.Kind.SEND_PACK);
+    assertThat(
+            refusals(
+                at.casework()
+                    .meetings()
+                    .execute(
+                        at.user("manager"),
+                        "panel",
+                        meeting,
+                        new AgendaCommand.DecideItem(
+                            item,
+                            "review",
+                            Map.of("reasons", new Value.Text("Serious.")),
+                            List.of(),
+                            Optional.empty()),
+                        CommandOptions.now())))
+        .containsExactly("This item was deferred to another meeting.");
+  }
+
+  @Test
+  void say_that_an_item_was_agreed_which_needs_a_quorum(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db).minutes(1);
+    String meeting = done(at.book(new AtInstant(PanelFixture.TEN))).status().meeting();
+    Function<BusinessCommand, Outcome<BusinessView>> run =
+        command ->
+            at.casework()
+                .business()
+                .execute(at.user("manager"), "panel", meeting, command, CommandOptions.now());
+    String item =
+        done(run.apply(
+                new BusinessCommand.AddItem(
+                    "Dates", "", Optional.empty(), false, "", Optional.empty())))
+            .items()
+            .get(0)
+            .item()
+            .id();
+    BusinessCommand agree =
+        new BusinessCommand.CloseItem(
+            item, BusinessEvent.ItemOutcome.AGREED, Optional.empty(), "Monthly.");
+    at.arrive(meeting, "director");
+    at.execute(meeting, new AttendanceCommand.TakeChair(new PersonId("director")));
+    assertThat(PanelFixture.refused(run.apply(agree))).contains("Not quorate");
+
+    at.arrive(meeting, "inspector");
+    at.arrive(meeting, "nurse");
+    done(run.apply(agree));
+    assertThat(words(new Fixture(new DecidedCase(at, "", meeting), at).seenBy("manager")))
+        .contains("Agreed. Monthly.");
+  }
+
+  @Test
+  void keep_their_words_and_show_apologies_if_an_arrival_is_withdrawn_after_confirmation(
+      TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.sends();
+    done(held.answers("director", true, ""));
+    Fixture later = held.later(5);
+    String meeting = held.decided().meeting();
+    MeetingView view = later.at().meeting("manager", meeting);
+    PersonId nurse = new PersonId("nurse");
+    long arrival =
+        view.history().stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof AttendanceEvent.Arrived arrived
+                        && arrived.person().equals(nurse))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    later
+        .at()
+        .execute(
+            meeting,
+            CommandOptions.now().withVersionTag(view.tag()),
+            new AttendanceCommand.CorrectAttendance(arrival));
+    later
+        .at()
+        .execute(meeting, new ScheduleCommand.AnswerInvitation(nurse, false, Optional.empty()));
+
+    MinutesPart who = later.seenBy("director").part("attendance").orElseThrow();
+    assertThat(who.passages().toString()).contains("nurse").doesNotContain("Apologies");
+    assertThat(who.now().toString())
+        .containsSubsequence("Apologies", "nurse")
+        .containsOnlyOnce("nurse,");
+  }
+
+  @Test
+  void give_the_result_that_a_chair_declared_without_a_remark_on_the_policy(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db).minutes(1);
+    TenantUser manager = at.user("manager");
+    Casework casework = at.casework();
+    String meeting =
+        done(casework
+                .meetings()
+                .call(
+                    manager,
+                    "forum",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    for (MeetingCommand command :
+        List.of(
+            DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM),
+            new AttendanceCommand.TakeChair(new PersonId("director")))) {
+      done(casework.meetings().execute(manager, "forum", meeting, command, CommandOptions.now()));
+    }
+    BusinessView added =
+        done(
+            casework
+                .business()
+                .execute(
+                    manager,
+                    "forum",
+                    meeting,
+                    new BusinessCommand.AddItem(
+                        "Dates", "", Optional.empty(), false, "", Optional.empty()),
+                    CommandOptions.now()));
+    done(
+        casework
+            .business()
+            .execute(
+                manager,
+                "forum",
+                meeting,
+                new BusinessCommand.PutMotion(
+                    added.items().get(0).item().id(),
+                    "To meet monthly.",
+                    List.of(),
+                    Optional.of(true)),
+                CommandOptions.now().withVersionTag(added.tag())));
+
+    assertThat(
+            words(
+                casework.minutes().view(manager, "forum", meeting, Optional.empty()).orElseThrow()))
+        .contains("The chair declared the result without a count.")
+        .doesNotContain("not set in the policy");
   }
 }

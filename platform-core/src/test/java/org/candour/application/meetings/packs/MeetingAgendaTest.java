@@ -6,15 +6,23 @@ import static org.candour.engine.meetings.AgendaOrder.Direction.DOWN;
 import static org.candour.engine.meetings.AgendaOrder.Direction.UP;
 import static org.candour.persistence.TestStore.FILES;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
 import org.candour.application.PanelFixture;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
@@ -32,6 +40,7 @@ import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.AgendaLine;
 import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.files.AttachmentService;
 import org.candour.application.messaging.mail.MailKind;
 import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
@@ -44,6 +53,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.meetings.AgendaOrder;
+import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -427,5 +437,155 @@ class MeetingAgendaTest {
     assertThat(at.emails(MailKind.PAPERS))
         .extracting(mail -> mail.sender().name())
         .containsOnly("manager");
+  }
+
+  private static PackView pack(Fixture at, int number) {
+    return at.packs
+        .view(at.manager, new PackTarget.OfMeeting("panel", at.meeting), number)
+        .orElseThrow();
+  }
+
+  @Test
+  void keeps_a_case_in_its_sent_pack_after_the_case_is_taken_off(TestStore db) {
+    Fixture at = new Fixture(db);
+    at.add("Welcome");
+    at.sendAndBuild();
+    PackView sent = pack(at, 1);
+    at.now = at.now.plusSeconds(60);
+
+    done(at.onMeeting("manager", new AgendaCommand.RemoveItem(at.caseItem)));
+
+    assertThat(at.agenda("manager")).containsExactly("1 Welcome");
+    assertThat(pack(at, 1).parts()).isEqualTo(sent.parts()).asString().contains("Alex fell.");
+    assertThat(at.lateTasks("manager")).isZero();
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
+    assertThat(
+            at.packs
+                .view(at.panel.user("nurse"), new PackTarget.OfMeeting("panel", at.meeting), 1)
+                .toString())
+        .doesNotContain("Alex", at.reference);
+    assertThat(
+            at.casework
+                .meetings()
+                .view(at.panel.user("nurse"), "panel", at.meeting)
+                .orElseThrow()
+                .permissions()
+                .canSeeFiles())
+        .isFalse();
+  }
+
+  @Test
+  void never_sends_a_draft_with_a_case_that_has_been_taken_off(TestStore db) {
+    Fixture at = new Fixture(db);
+    PackTarget.OfMeeting target = new PackTarget.OfMeeting("panel", at.meeting);
+    done(at.packs.make(at.manager, target));
+    at.build();
+    at.now = at.now.plusSeconds(60);
+    done(at.onMeeting("manager", new AgendaCommand.RemoveItem(at.caseItem)));
+    assertThat(
+            at.packs.send(
+                at.manager, target, new PackCommand.SendPack(Map.of()), CommandOptions.now()))
+        .isInstanceOf(Outcome.Refused.class);
+
+    at.add("Welcome");
+    at.sendAndBuild();
+
+    assertThat(pack(at, 1).parts().toString())
+        .contains("Welcome")
+        .doesNotContain("Alex", at.reference);
+  }
+
+  @Test
+  void keeps_the_version_of_a_paper_that_it_sent_and_sends_the_new_one_late(TestStore db)
+      throws IOException {
+    Fixture at = new Fixture(db);
+    AttachmentService files = new AttachmentService(db.store(), at.cache, () -> at.now, FILES);
+    List<AttachmentTarget> targets =
+        List.of(
+            new AttachmentTarget.AtMeeting("panel", at.meeting, Optional.of(at.add("Budget"))),
+            new AttachmentTarget.AtMeeting("panel", at.meeting));
+    List<Long> first = new ArrayList<>();
+    for (AttachmentTarget target : targets) {
+      first.add(
+          done(files.attach(
+                  at.manager, target, text("Old.txt", Optional.empty()), CommandOptions.now()))
+              .sequence());
+    }
+    at.sendAndBuild();
+    at.now = at.now.plusSeconds(60);
+    for (int i = 0; i < targets.size(); i++) {
+      done(
+          files.attach(
+              at.manager,
+              targets.get(i),
+              text("New.txt", Optional.of(first.get(i))),
+              CommandOptions.now()));
+    }
+
+    assertThat(pack(at, 1).parts())
+        .allMatch(part -> part.shown())
+        .extracting(part -> part.title())
+        .containsSubsequence("Old.txt", "Old.txt")
+        .doesNotContain("New.txt");
+    assertThat(at.lateTasks("manager")).isOne();
+    at.sendAndBuild();
+    assertThat(pack(at, 2).parts())
+        .extracting(part -> part.title())
+        .containsExactly("New.txt", "New.txt");
+  }
+
+  private static IncomingFile text(String name, Optional<Long> replaces) {
+    return new IncomingFile(
+        name, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8)), replaces);
+  }
+
+  @Test
+  void lists_late_papers_among_the_tasks_of_the_case_that_they_belong_to(TestStore db) {
+    Fixture at = new Fixture(db);
+    Supplier<List<String>> tasks =
+        () ->
+            at.casework.home().inCase(at.manager, at.reference).orElseThrow().rows().stream()
+                .map(row -> row.listed().name())
+                .toList();
+    at.onCase("manager", at.reference, Commands.doStep("request"));
+    at.onCase("manager", at.reference, Commands.nameAgencies("police"));
+    at.sendAndBuild();
+    at.add("Budget");
+    assertThat(tasks.get()).doesNotContain("Send the late papers");
+
+    at.onCase("officer", at.reference, Commands.sendReturn("police", "Seen twice."));
+    assertThat(tasks.get()).containsOnlyOnce("Send the late papers");
+    assertThat(
+            at.packs
+                .status(at.manager, new PackTarget.OfMeeting("panel", at.meeting))
+                .lateWaiting())
+        .isTrue();
+    at.sendAndBuild();
+    assertThat(tasks.get()).doesNotContain("Send the late papers");
+  }
+
+  @Test
+  void tells_only_the_business_unit_of_a_conflict_and_its_risk_to_the_quorum(TestStore db) {
+    Fixture at = new Fixture(db);
+    Function<String, Map<String, ConflictOutlook>> seen =
+        person ->
+            at.casework
+                .meetings()
+                .view(at.panel.user(person), "panel", at.meeting)
+                .orElseThrow()
+                .caseItems()
+                .conflicts();
+    assertThat(seen.apply("manager")).isEmpty();
+
+    at.changeAccess("nurse", at.reference, Commands.conflict("nurse", "An aunt."));
+
+    assertThat(seen.apply("manager"))
+        .hasEntrySatisfying(
+            at.caseItem,
+            outlook -> {
+              assertThat(outlook.conflicted()).containsExactly(new PersonId("nurse"));
+              assertThat(outlook.missing()).hasSize(1);
+            });
+    assertThat(seen.apply("director")).isEmpty();
   }
 }

@@ -15,9 +15,11 @@ import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
@@ -41,6 +43,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.tasks.Task;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.Test;
@@ -326,5 +329,126 @@ class MeetingPreparationTest {
     at.changeAccess(
         "nurse", at.reference, new AccessCommand.MakeDeclarations(nurse, Set.of("no-conflict")));
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).isEmpty();
+  }
+
+  @Test
+  void a_deferral_leaves_the_booking_task_completed(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    Casework held = new Casework(db.store(), at.cache, () -> PanelFixture.TEN);
+    String item =
+        held.meetings()
+            .view(at.manager, "panel", at.meeting.meeting())
+            .orElseThrow()
+            .status()
+            .items()
+            .get(0)
+            .item();
+    done(
+        held.meetings()
+            .execute(
+                at.manager,
+                "panel",
+                at.meeting.meeting(),
+                new AgendaCommand.DeferItem(item),
+                CommandOptions.now()));
+    assertThat(
+            held.cases()
+                .view(at.manager, at.reference)
+                .orElseThrow()
+                .assessment()
+                .step("review-1", "date-set")
+                .orElseThrow()
+                .state())
+        .isEqualTo(StepStatus.State.MET);
+  }
+
+  @Test
+  void the_task_to_decide_gives_the_day_of_the_meeting(TestStore db) {
+    PanelFixture before = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(before);
+    done(before.book(new AtInstant(PanelFixture.TEN), reference));
+    Function<Duration, Optional<String>> statusAfter =
+        time ->
+            db
+                .casework(() -> PanelFixture.TEN.plus(time))
+                .home()
+                .inCase(before.user("manager"), reference)
+                .orElseThrow()
+                .rows()
+                .stream()
+                .filter(
+                    row ->
+                        row.task()
+                            .filter(task -> task.kind() == Task.Kind.DECIDE_AT_MEETING)
+                            .isPresent())
+                .findFirst()
+                .orElseThrow()
+                .listed()
+                .timing()
+                .status();
+    assertThat(statusAfter.apply(Duration.ZERO)).contains("Meeting today");
+    assertThat(statusAfter.apply(Duration.ofDays(1))).as("the deadline matters again").isEmpty();
+  }
+
+  @Test
+  void asks_about_each_case_separately_when_the_pack_has_several(TestStore db) {
+    Fixture at =
+        new Fixture(
+            db,
+            Northshire.preparingMeetings(
+                List.of(
+                    new PathwayQuestion(
+                        new Field(
+                            "notified",
+                            "Is the notification in the pack?",
+                            Optional.empty(),
+                            FieldKind.YES_NO,
+                            List.of(),
+                            false),
+                        Optional.empty(),
+                        Set.of(),
+                        Optional.empty(),
+                        Set.of()))));
+    String other = at.refer("officer", Commands.refer("police", "Sam fell."));
+    done(at.record("request"));
+    at.onCase("manager", other, Commands.doStep("request"));
+    done(
+        at.casework
+            .meetings()
+            .execute(
+                at.manager,
+                "panel",
+                at.meeting.meeting(),
+                Commands.listItem(other),
+                CommandOptions.now()));
+
+    List<Field> asked =
+        at.packs.dispatch(at.manager, at.meeting).orElseThrow().openQuestions().stream()
+            .map(PathwayQuestion::field)
+            .toList();
+    assertThat(asked)
+        .extracting(Field::label)
+        .containsExactly(
+            at.reference + ": Is the notification in the pack?",
+            other + ": Is the notification in the pack?");
+    done(
+        at.packs.send(
+            at.manager,
+            at.meeting,
+            new PackCommand.SendPack(
+                Map.of(
+                    asked.get(0).id(),
+                    new Value.YesNo(true),
+                    asked.get(1).id(),
+                    new Value.YesNo(false))),
+            CommandOptions.now()));
+
+    Map.of(at.reference, true, other, false)
+        .forEach(
+            (reference, yes) ->
+                assertThat(at.view("manager", reference).history())
+                    .anyMatch(
+                        entry ->
+                            new Value.YesNo(yes).equals(entry.event().answers().get("notified"))));
   }
 }

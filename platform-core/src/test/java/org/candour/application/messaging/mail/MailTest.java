@@ -616,7 +616,8 @@ class MailTest {
     AtInstant later = new AtInstant(PanelFixture.TEN.plusSeconds(3600));
     panel.execute(meeting, new ScheduleCommand.RescheduleMeeting(later));
     List<RenderedMail> moved = sent(panel, minutes(3));
-    assertThat(lines(moved)).containsExactly("director: Updated: Review Panel, 19 January at 11am");
-    assertThat(moved.get(0).opening().toString()).contains("Monday 19 January 2026 at 11am");
+    assertThat(lines(moved)).containsExactly("director: Moved: Review Panel, 19 January at 11am");
+    assertThat(moved.get(0).opening().toString())
+        .contains("moved from Monday 19 January 2026 at 10am to Monday 19 January 2026 at 11am");
   }
 }

@@ -49,7 +49,11 @@ public record OverviewTask(
             .filter(review -> !review.type().isOfCase())
             .map(ReviewName::of)
             .orElse(""),
-        row.task().map(task -> due(task, view)).orElse(line.due()));
+        row.task()
+            .filter(
+                task -> !task.isAtMeetingOn(view.assessment().about()) || row.listed().overdue())
+            .map(task -> due(task, view))
+            .orElse(line.due()));
   }
 
   private static String detail(Task task, CaseView view) {

@@ -117,6 +117,7 @@ public record ItemPage(
   private static String label(ItemOutcome outcome) {
     return switch (outcome) {
       case NOTED -> "Noted";
+      case AGREED -> "Agreed";
       case DEFERRED -> "Deferred to the next meeting";
       case REMOVED -> "Removed from the agenda";
       case REFERRED -> "Referred to another group";

@@ -82,7 +82,7 @@ public record DecisionForm(
             && !meeting.caller().closed()
             && !meeting.status().cancelled()
             && meeting.hasBegun(now)
-            && (item.concluded().isEmpty() || doubted));
+            && (item.concluded().isEmpty() || (doubted && !item.isDeferred())));
   }
 
   /**

@@ -14,6 +14,7 @@ import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.FlashMessage;
@@ -25,6 +26,7 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.meetings.UnemailedPeople;
 
 /** Shows, edits, sends and confirms the minutes of a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
@@ -33,6 +35,7 @@ public class MinutesController extends AbstractPageController {
   private static final Control<String> REASON = Control.text("reason");
 
   @Inject MinutesService minutesService;
+  @Inject EmailAvailability email;
 
   @GET
   public Response newest() {
@@ -45,9 +48,17 @@ public class MinutesController extends AbstractPageController {
     return flow(open(Optional.of(version))).show();
   }
 
-  private static FormFlow flow(MinutesView view) {
+  private FormFlow flow(MinutesView view) {
     Page layout = MinutesPage.layout(view, MinutesPaper.title(view));
-    return FormFlow.of("minutes/minutes.vm", layout, form -> MinutesPage.of(view)).controls(REASON);
+    return FormFlow.of(
+            "minutes/minutes.vm",
+            layout,
+            form ->
+                MinutesPage.of(
+                    view,
+                    UnemailedPeople.warning(
+                        minutesService.toTell(view), email.isEnabled(view.caller()))))
+        .controls(REASON);
   }
 
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */

@@ -58,6 +58,7 @@ public record MinutesPage(
    * @param awaitsUser whether they were sent to the user
    * @param canConfirm whether the user is shown enough to confirm them
    * @param sequence the sequence number of the entry that sent them
+   * @param emailWarning whom the user must tell that they are confirmed; empty if all are emailed
    */
   public record Approval(
       boolean canSend,
@@ -65,7 +66,8 @@ public record MinutesPage(
       List<String> absences,
       boolean awaitsUser,
       boolean canConfirm,
-      long sequence) {}
+      long sequence,
+      String emailWarning) {}
 
   /**
    * One section.
@@ -87,7 +89,7 @@ public record MinutesPage(
       String by,
       String edit) {}
 
-  static MinutesPage of(MinutesView view) {
+  static MinutesPage of(MinutesView view, String emailWarning) {
     String address = address(view);
     return new MinutesPage(
         MinutesPaper.title(view),
@@ -104,7 +106,7 @@ public record MinutesPage(
         MinutesPaper.withheld(view),
         DeclarationLinks.forCases(view.caller(), view.omissions().undeclared(), address),
         view.parts().stream().map(part -> part(part, view, address)).toList(),
-        approval(view),
+        approval(view, emailWarning),
         view.canCorrect() ? version(address, view.confirmed() + 1) : "",
         view.canErase() ? version(address, view.version()) + "/erase" : "",
         view.caller().canErase()
@@ -117,7 +119,7 @@ public record MinutesPage(
             .toList());
   }
 
-  private static Approval approval(MinutesView view) {
+  private static Approval approval(MinutesView view, String emailWarning) {
     return new Approval(
         view.canEdit(),
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
@@ -132,7 +134,8 @@ public record MinutesPage(
             .toList(),
         view.confirms(),
         view.omissions().allowConfirmation(),
-        view.sent().map(MinutesView.Sending::sequence).orElse(0L));
+        view.sent().map(MinutesView.Sending::sequence).orElse(0L),
+        emailWarning);
   }
 
   static String address(MinutesView view) {

@@ -71,7 +71,9 @@ public record AgendaEntry(
     String outcome = CaseItemPanel.outcome(view, item);
     boolean doubted =
         !view.caseItems().outcomeWarnings().getOrDefault(item.item(), List.of()).isEmpty();
-    String status = doubted ? "Awaiting confirmation" : "Concluded";
+    String settled = item.isDeferred() ? "Deferred" : "Concluded";
+    String status = doubted ? "Awaiting confirmation" : settled;
+    String colour = item.isDeferred() ? "grey" : "green";
     return new AgendaEntry(
         item.item(),
         line.number(),
@@ -80,7 +82,7 @@ public record AgendaEntry(
         (outcome.isEmpty() ? label.stepName() : outcome)
             + (subject.isPresent() ? ", " + label.reference() : ""),
         outcome.isEmpty() ? "" : status,
-        doubted ? "yellow" : "green",
+        doubted ? "yellow" : colour,
         true);
   }
 
@@ -103,7 +105,9 @@ public record AgendaEntry(
     boolean agreed =
         item.item()
             .closed()
-            .map(closed -> closed.outcome() == ItemOutcome.NOTED)
+            .map(
+                closed ->
+                    closed.outcome() == ItemOutcome.NOTED || closed.outcome() == ItemOutcome.AGREED)
             .or(
                 () ->
                     item.item().events(MotionPut.class).stream()

@@ -19,6 +19,8 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
+import org.candour.web.meetings.MeetingArrivals;
+import org.candour.web.meetings.MeetingPage;
 
 /**
  * The submitted attendance table, as the commands that bring the record into line with it. A row
@@ -28,7 +30,8 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
   static final String WHERE = "where-";
   static final String CHAIR = "chair";
   static final String DECLARED = "declared";
-  private static final String ADDED = "attendee";
+  static final String LEFT_AT = "left-at";
+  static final String ADDED = "attendee";
   private static final String ADDED_AS = "attends-as";
   private static final String SHOWN = "was";
   private static final String SUGGESTED = "suggested";
@@ -67,10 +70,29 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
     }
     for (Candidate candidate : view().maySit()) {
       if (FieldError.messageFor(WHERE + candidate.person(), errors).isEmpty()) {
-        checkAbsence(candidate).ifPresent(errors::add);
+        checkAbsence(candidate).or(() -> checkDeparture(candidate)).ifPresent(errors::add);
       }
     }
+    DepartureTimes times = new DepartureTimes(screen);
+    boolean someoneLeft = view().maySit().stream().anyMatch(this::isLeaving);
+    if (someoneLeft && !times.accepts(data.text(LEFT_AT))) {
+      errors.add(FieldError.input(LEFT_AT, "Select when they left"));
+    }
     return errors;
+  }
+
+  private boolean isLeaving(Candidate candidate) {
+    return whereToSave(candidate).equals(Optional.of(Whereabouts.LEFT));
+  }
+
+  private Optional<FieldError> checkDeparture(Candidate candidate) {
+    return isLeaving(candidate) && !new Roll(screen).came(new PersonId(candidate.person()))
+        ? Optional.of(
+            FieldError.input(
+                WHERE + candidate.person(),
+                candidate.name()
+                    + " has not been recorded as attending. Select In the room or Online first"))
+        : Optional.empty();
   }
 
   /** Someone who is absent can neither chair nor make a declaration at the meeting. */
@@ -114,7 +136,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
     return !data.text(field).isEmpty() && !data.all(SHOWN).contains(field + "=" + data.text(field));
   }
 
-  /** Returns the arrivals, departures and apologies. */
+  /** Returns the arrivals, departures, withdrawn arrivals and apologies. */
   List<Change> changes() {
     List<Change> changes = new ArrayList<>();
     for (Candidate candidate : view().maySit()) {
@@ -136,8 +158,20 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
     }
     PersonId person = new PersonId(candidate.person());
     List<Change> changes = new ArrayList<>();
-    if (Roll.findPresent(view(), person).isPresent()) {
-      changes.add(new Change(new AttendanceCommand.Depart(person), options(person, false), field));
+    if (where != Whereabouts.LEFT) {
+      for (long entry :
+          new MeetingArrivals(view(), MeetingPage.address(view())).entriesOf(person)) {
+        changes.add(
+            new Change(
+                new AttendanceCommand.CorrectAttendance(entry), CommandOptions.now(), field));
+      }
+    } else if (Roll.findPresent(view(), person).isPresent()) {
+      CommandOptions options =
+          new DepartureTimes(screen)
+              .find(data.text(LEFT_AT), person)
+              .map(CommandOptions.now()::reportedAt)
+              .orElseGet(() -> options(person, false));
+      changes.add(new Change(new AttendanceCommand.Depart(person), options, field));
     }
     if (where == Whereabouts.APOLOGIES && !new Roll(screen).apologises(person)) {
       changes.add(
@@ -210,7 +244,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
       rest = kept.contains(field) ? rest : rest.with(field, List.of());
     }
     rest = kept.contains(ADDED) ? rest : rest.with(ADDED_AS, List.of());
-    return kept.isEmpty() ? rest.with(FROM_START, List.of()) : rest;
+    return kept.isEmpty() ? rest.with(FROM_START, List.of()).with(LEFT_AT, List.of()) : rest;
   }
 
   /** Once the day is over, a change is a report of what happened at the meeting. */

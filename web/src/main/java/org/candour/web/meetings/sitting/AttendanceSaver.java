@@ -33,26 +33,34 @@ record AttendanceSaver(
     List<FieldError> errors = new ArrayList<>();
     AttendanceForm form = new AttendanceForm(before, data);
     List<AttendanceForm.Change> changes = form.changes();
-    changes.forEach(change -> errors.addAll(execute(before.view(), change)));
+    MeetingView latest = before.view();
+    for (AttendanceForm.Change change : changes) {
+      Outcome<MeetingView> outcome = execute(latest, change);
+      errors.addAll(refusals(outcome, change.control()));
+      if (outcome instanceof Outcome.Done<MeetingView> done) {
+        latest = done.result();
+      }
+    }
     if (!errors.isEmpty()) {
       return new Result(reload.get(), errors);
     }
     form.declared().forEach(person -> errors.addAll(declare(before.view(), person)));
     MeetingScreen arrived = changes.isEmpty() && form.declared().isEmpty() ? before : reload.get();
     Optional<AttendanceForm.Change> chair = new AttendanceForm(arrived, data).chair();
-    chair.ifPresent(change -> errors.addAll(execute(arrived.view(), change)));
+    chair.ifPresent(
+        change -> errors.addAll(refusals(execute(arrived.view(), change), change.control())));
     return new Result(chair.isPresent() ? reload.get() : arrived, errors);
   }
 
-  private List<FieldError> execute(MeetingView view, AttendanceForm.Change change) {
-    return refusals(
-        meetings.execute(
-            view.caller().user(),
-            view.status().body(),
-            view.status().meeting(),
-            change.command(),
-            change.options()),
-        change.control());
+  private Outcome<MeetingView> execute(MeetingView view, AttendanceForm.Change change) {
+    return meetings.execute(
+        view.caller().user(),
+        view.status().body(),
+        view.status().meeting(),
+        change.command(),
+        change.command().requiresVersionCheck()
+            ? change.options().withVersionTag(view.tag())
+            : change.options());
   }
 
   private List<FieldError> declare(MeetingView view, PersonId person) {
@@ -72,6 +80,12 @@ record AttendanceSaver(
   private static List<FieldError> refusals(Outcome<?> outcome, String control) {
     if (outcome instanceof Outcome.Refused<?> refused) {
       return refused.reasons().stream().map(reason -> FieldError.of(reason, control)).toList();
+    }
+    if (outcome instanceof Outcome.Changed<?>) {
+      return List.of(
+          FieldError.input(
+              control,
+              "A colleague has just changed this meeting. Check the attendance and save it again"));
     }
     if (outcome instanceof Outcome.Done<?>) {
       return List.of();

@@ -7,12 +7,14 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
+import org.candour.domain.body.Seat;
 import org.candour.domain.form.Option;
 import org.candour.domain.pathway.CaseAccessRules;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question.Pick;
@@ -28,6 +30,9 @@ import org.candour.web.meetings.MeetingPage;
  * @param statements what ticking a declaration confirms; none if nobody can be ticked
  * @param others the people who can be added
  * @param asksFromStart whether a change could also apply to a decision recorded earlier today
+ * @param departureTimes when someone may have left; none if it makes no difference
+ * @param noDepartureTime the label of not choosing one
+ * @param standIns those who would count only once appointed, with a link if the user can do that
  */
 public record AttendanceTable(
     List<Row> rows,
@@ -38,6 +43,9 @@ public record AttendanceTable(
     List<Option> classes,
     List<MeetingArrivals.Row> arrivals,
     boolean asksFromStart,
+    List<Option> departureTimes,
+    String noDepartureTime,
+    List<Link> standIns,
     String peopleUrl) {
 
   /**
@@ -112,7 +120,48 @@ public record AttendanceTable(
             && view.canDeclareForOthers()
             && screen.agenda().stream()
                 .anyMatch(entry -> entry.isListed() && !entry.status().isEmpty()),
+        new DepartureTimes(screen).options(),
+        view.isOver(screen.now()) ? "Select a time" : "Just now",
+        standIns(screen, data),
         view.caller().canManageAccounts() ? Urls.inPartnership(view.caller(), "people") : "");
+  }
+
+  /** Finds the people with no place who are being added, or are there while the quorum is short. */
+  private static List<Link> standIns(MeetingScreen screen, FormData data) {
+    MeetingView view = screen.view();
+    if (view.seats().stream().noneMatch(Seat::deputyAllowed)) {
+      return List.of();
+    }
+    boolean shortOfQuorum = !screen.sitting().quorum().allows();
+    return view.maySit().stream()
+        .filter(candidate -> candidate.seats().isEmpty())
+        .filter(
+            candidate ->
+                data.is(AttendanceForm.ADDED, candidate.person())
+                    || (shortOfQuorum
+                        && Roll.findPresent(view, new PersonId(candidate.person()))
+                            .filter(attendee -> hasPlaceFor(attendee, view))
+                            .isPresent()))
+        .map(
+            candidate ->
+                Link.to(
+                    candidate.name(),
+                    view.caller().canManageAccounts()
+                        ? Urls.inPartnership(view.caller(), "people", "appoint")
+                            + "?who="
+                            + Urls.encode(candidate.person())
+                        : ""))
+        .toList();
+  }
+
+  private static boolean hasPlaceFor(Attendee attendee, MeetingView view) {
+    return attendee.agency().isPresent()
+        && view.seats().stream()
+            .anyMatch(
+                seat ->
+                    seat.deputyAllowed()
+                        && seat.counts()
+                        && (seat.agency().isEmpty() || seat.agency().equals(attendee.agency())));
   }
 
   private static String role(Roll roll, Candidate candidate) {
@@ -128,9 +177,7 @@ public record AttendanceTable(
         .map(Attendee::as)
         .filter(capacity -> !capacity.seated())
         .ifPresent(capacity -> parts.add(capacity.displayText()));
-    if (roll.hasLeft(person)) {
-      parts.add("left the meeting");
-    }
+
     return String.join(", ", parts);
   }
 

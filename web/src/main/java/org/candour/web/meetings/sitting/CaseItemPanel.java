@@ -6,12 +6,14 @@ import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.common.challenges.ChallengeCard;
 import org.candour.web.common.challenges.ChallengeList;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.packs.PackPage;
@@ -26,12 +28,14 @@ import org.candour.web.meetings.packs.PackPage;
  * @param caveats the reasons why the outcome cannot be treated as final
  * @param forDecision whether the meeting has an outcome to choose
  * @param addActionUrl where an action that it agrees is added; empty if the user cannot add one
- * @param deferUrl where it is put on another meeting's agenda
+ * @param canTakeOff whether the user may defer it or take it off the agenda
+ * @param conflictUrl where the user declares a conflict of interest; empty once it is too late
  * @param challenges the scrutineer's challenges in the review, with their answers
  * @param canManage whether the user may record interests in it and invite guests to it
  */
 public record CaseItemPanel(
     String step,
+    ReviewStepKey decision,
     String caseUrl,
     String papersUrl,
     boolean mustDeclare,
@@ -40,7 +44,8 @@ public record CaseItemPanel(
     List<String> caveats,
     boolean forDecision,
     String addActionUrl,
-    String deferUrl,
+    boolean canTakeOff,
+    String conflictUrl,
     ChallengeList challenges,
     boolean canManage,
     List<Option> invited,
@@ -52,6 +57,7 @@ public record CaseItemPanel(
     String caseUrl = CaseHeader.url(caller, label.reference());
     return new CaseItemPanel(
         label.stepName(),
+        new ReviewStepKey(item.review(), item.step()),
         label.opens() ? caseUrl : "",
         Optional.ofNullable(pack.firstWith().get(item.caseId()))
             .filter(number -> label.opens() && view.canSeePapers())
@@ -71,7 +77,14 @@ public record CaseItemPanel(
         label.opens() && caller.canManageCases() && !view.status().cancelled()
             ? caseUrl + "/actions/add"
             : "",
-        CaseHeader.stepsUrl(caseUrl, item.review()) + Urls.of(item.step(), "plan-meeting"),
+        view.canTakeOff(item),
+        label.opens()
+                && item.concluded().isEmpty()
+                && view.ownResponse().isPresent()
+                && !caller.closed()
+                && !view.status().cancelled()
+            ? caseUrl + "/conflict"
+            : "",
         ChallengeList.of(label.challenges(), caller, label.reference(), view.names())
             .where(challenge -> challenge.concerns(item.review())),
         view.canRecordAttendance()
@@ -80,6 +93,25 @@ public record CaseItemPanel(
             && !view.status().cancelled(),
         guests(view, item, true),
         guests(view, item, false));
+  }
+
+  /**
+   * Returns the challenges whose answer was to make this decision again, until it has been made.
+   */
+  public List<ChallengeCard> reasonsToDecideAgain() {
+    return challenges
+        .where(
+            challenge ->
+                outcome.isEmpty()
+                    && challenge.isDecidedAgain()
+                    && challenge.decision().equals(Optional.of(decision)))
+        .cards();
+  }
+
+  /** Returns where an item is put on another meeting's agenda. */
+  static String bookingUrl(MeetingView view, ItemStanding item) {
+    String caseUrl = CaseHeader.url(view.caller(), view.label(item).orElseThrow().reference());
+    return CaseHeader.stepsUrl(caseUrl, item.review()) + Urls.of(item.step(), "plan-meeting");
   }
 
   static boolean isWithheld(ItemStanding item) {
@@ -92,6 +124,9 @@ public record CaseItemPanel(
   static String outcome(MeetingView view, ItemStanding item) {
     if (item.concluded().isEmpty() || isWithheld(item)) {
       return "";
+    }
+    if (item.isDeferred()) {
+      return "Deferred to another meeting";
     }
     String chosen = item.concluded().get();
     return view.label(item).stream()

@@ -13,6 +13,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.NextTask;
 import org.candour.web.common.FlashMessage;
@@ -75,6 +76,14 @@ public class DecisionController extends AbstractMeetingController {
               screen, data, WITHDRAWING, AgendaCommand.DeclareInterest::new, FlashMessage.INTEREST);
       case "invite" ->
           aboutPerson(screen, data, GUEST, AgendaCommand.InviteToItem::new, FlashMessage.INVITED);
+      case "defer" -> defer(screen, data);
+      case "remove" ->
+          flow(screen)
+              .submit(
+                  data,
+                  options -> execute(new AgendaCommand.RemoveItem(item), CommandOptions.now()),
+                  MeetingPage.address(screen.view()),
+                  FlashMessage.TAKEN_OFF_AGENDA);
       case NEXT_CASE -> conclude(screen, data);
       default ->
           nextTask.after(
@@ -82,6 +91,23 @@ public class DecisionController extends AbstractMeetingController {
               found(screen.openCase().flatMap(screen.view()::label)).reference(),
               () -> conclude(screen, data));
     };
+  }
+
+  /** Records the deferral, and leads to booking the next meeting. */
+  private Response defer(MeetingScreen screen, FormData data) {
+    MeetingView view = screen.view();
+    CommandOptions timed =
+        view.isOver(screen.now())
+            ? CommandOptions.now().reportedAt(new OnDate(view.status().startsAt().day()))
+            : CommandOptions.now();
+    return flow(screen)
+        .submit(
+            data,
+            options -> execute(new AgendaCommand.DeferItem(item), timed),
+            view.caller().canBookMeetings()
+                ? CaseItemPanel.bookingUrl(view, found(screen.openCase()))
+                : screen.url(),
+            FlashMessage.DEFERRED);
   }
 
   private Response aboutPerson(

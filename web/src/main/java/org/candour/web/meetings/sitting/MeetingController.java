@@ -1,5 +1,6 @@
 package org.candour.web.meetings.sitting;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -13,6 +14,7 @@ import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.engine.meetings.AgendaOrder.Direction;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
@@ -25,10 +27,13 @@ import org.candour.web.meetings.MeetingChangeForm;
 import org.candour.web.meetings.MeetingDateWarnings;
 import org.candour.web.meetings.MeetingPage;
 import org.candour.web.meetings.RsvpPanel;
+import org.candour.web.meetings.UnemailedPeople;
 
 /** The page of a meeting, open at its next item, and the forms that change the meeting itself. */
 @Path("p/{partnership}/meetings/{body}/{meeting}")
 public class MeetingController extends AbstractMeetingController {
+
+  @Inject EmailAvailability email;
 
   @GET
   public Response show() {
@@ -157,7 +162,9 @@ public class MeetingController extends AbstractMeetingController {
   }
 
   private MeetingChangeForm changeForm() {
-    return new MeetingChangeForm(openMeeting(body, meeting));
+    MeetingView view = openMeeting(body, meeting);
+    return new MeetingChangeForm(
+        view, UnemailedPeople.warning(meetingService.toTell(view), email.isEnabled(view.caller())));
   }
 
   /** For a form that has no idempotency key, version tag or override reason. */

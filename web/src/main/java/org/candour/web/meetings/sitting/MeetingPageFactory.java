@@ -16,11 +16,14 @@ import org.candour.domain.form.Option;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCancelled;
+import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.AgendaOrder.Direction;
+import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.access.DeclarationLinks;
@@ -61,6 +64,7 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
                 view().caller(), view().undeclaredCases(view().caller().user().person()), address),
             undeclared(address),
             view().isOver(screen.now()) ? "" : emailWarning,
+            conflicts(),
             RsvpPanel.of(view(), data, screen.now())),
         screen.takesAttendance() ? List.of(AttendanceTable.of(screen, data)) : List.of(),
         QuorumCard.of(screen),
@@ -73,6 +77,30 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
             business.stream().toList()),
         links(address, papers),
         more(address));
+  }
+
+  private List<String> conflicts() {
+    return screen.agenda().stream()
+        .flatMap(
+            entry ->
+                Stream.ofNullable(view().caseItems().conflicts().get(entry.id()))
+                    .map(outlook -> conflict(outlook, entry)))
+        .toList();
+  }
+
+  private String conflict(ConflictOutlook outlook, AgendaEntry entry) {
+    String who =
+        Sentence.and(outlook.conflicted().stream().map(this::name).toList())
+            + Plural.choose(outlook.conflicted().size(), " has", " have")
+            + " a conflict of interest in item "
+            + entry.number()
+            + ", and cannot take part in it.";
+    return outlook.missing().isEmpty()
+        ? who
+        : who
+            + " Even if everyone else comes, its quorum will need "
+            + Sentence.and(outlook.missing())
+            + ". Arrange a deputy.";
   }
 
   private SittingPage.Schedule schedule() {
@@ -111,6 +139,9 @@ record MeetingPageFactory(MeetingScreen screen, PackStatus pack, String emailWar
         movable(Direction.DOWN),
         view().ordersAgenda(screen.now()) && !view().order().fixed().isEmpty(),
         business.map(BusinessView::hidden).orElse(0),
+        view().order().positions().size()
+            > screen.agenda().stream().filter(AgendaEntry::isListed).count()
+                + business.map(BusinessView::hidden).orElse(0),
         business.isPresent()
             ? List.of()
             : view().agenda().stream().map(AgendaItem::displayText).toList(),

@@ -1,5 +1,6 @@
 package org.candour.web.meetings.sitting;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,9 @@ record Roll(MeetingScreen screen) {
     if (present.isPresent()) {
       return Whereabouts.of(present.get().mode());
     }
+    if (hasLeft(person)) {
+      return Whereabouts.LEFT;
+    }
     if (apologises(person)) {
       return Whereabouts.APOLOGIES;
     }
@@ -90,13 +94,23 @@ record Roll(MeetingScreen screen) {
 
   /** Apologies that were sent stay on the record, so they take the place of Absent. */
   List<Whereabouts> choices(PersonId person) {
-    if (apologises(person)) {
-      return List.of(Whereabouts.ROOM, Whereabouts.ONLINE, Whereabouts.APOLOGIES);
+    List<Whereabouts> choices = new ArrayList<>(List.of(Whereabouts.ROOM, Whereabouts.ONLINE));
+    if (came(person)) {
+      choices.add(Whereabouts.LEFT);
     }
-    return view().inviteesToReplyFor(screen.now()).stream()
-            .anyMatch(invitee -> invitee.person().equals(person))
-        ? List.of(Whereabouts.values())
-        : List.of(Whereabouts.ROOM, Whereabouts.ONLINE, Whereabouts.AWAY);
+    if (apologises(person)
+        || view().inviteesToReplyFor(screen.now()).stream()
+            .anyMatch(invitee -> invitee.person().equals(person))) {
+      choices.add(Whereabouts.APOLOGIES);
+    }
+    if (!apologises(person)) {
+      choices.add(Whereabouts.AWAY);
+    }
+    return choices;
+  }
+
+  boolean came(PersonId person) {
+    return findPresent(view(), person).isPresent() || hasLeft(person);
   }
 
   boolean apologises(PersonId person) {

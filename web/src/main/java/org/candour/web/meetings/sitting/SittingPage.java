@@ -47,12 +47,14 @@ public record SittingPage(
    * @param declarations links to the declarations that the user has yet to make
    * @param undeclared the other attendees who have yet to make theirs
    * @param emailWarning who is not emailed about this meeting; empty if everyone is
+   * @param conflicts who has a conflict of interest in an item, and what that does to its quorum
    */
   public record Preparation(
       PapersPanel papers,
       List<Link> declarations,
       List<Undeclared> undeclared,
       String emailWarning,
+      List<String> conflicts,
       RsvpPanel replies) {}
 
   /**
@@ -78,6 +80,7 @@ public record SittingPage(
       List<String> canMoveDown,
       boolean fixedByPack,
       int hidden,
+      boolean hasHiddenCases,
       List<String> standing,
       String addUrl) {}
 

@@ -9,6 +9,7 @@ import org.candour.domain.body.MeetingMode;
 enum Whereabouts {
   ROOM("In the room"),
   ONLINE("Online"),
+  LEFT("Left early"),
   APOLOGIES("Apologies"),
   AWAY("Absent");
 
@@ -39,7 +40,7 @@ enum Whereabouts {
     return switch (this) {
       case ROOM -> Optional.of(MeetingMode.IN_ROOM);
       case ONLINE -> Optional.of(MeetingMode.REMOTE);
-      case APOLOGIES, AWAY -> Optional.empty();
+      case LEFT, APOLOGIES, AWAY -> Optional.empty();
     };
   }
 }

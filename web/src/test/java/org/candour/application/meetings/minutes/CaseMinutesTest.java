@@ -40,6 +40,6 @@ class CaseMinutesTest {
     KnownEntry decision =
         new KnownEntry(last.entry().withEvent(agreed), agreed, last.happened(), false, false);
     MinutedCase minuted = new MinutedCase(item, view, List.of(), List.of(decision), List.of());
-    return new CaseMinutes(minuted, Optional.empty()).passages().toString();
+    return new CaseMinutes(minuted, Optional.empty(), Optional.empty()).passages().toString();
   }
 }

@@ -53,7 +53,9 @@ class MinutesPageTest {
             false,
             List.of());
 
-    assertThat(TestPageRenderer.html(flowOf("minutes/minutes.vm", MinutesPage.of(view)).show()))
+    assertThat(
+            TestPageRenderer.html(
+                flowOf("minutes/minutes.vm", MinutesPage.of(view, "Tell Mo yourself.")).show()))
         .containsSubsequence(
             "1. Item not shown",
             "2. Case AL-5",
@@ -87,9 +89,12 @@ class MinutesPageTest {
             true,
             List.of());
 
-    String html = TestPageRenderer.html(flowOf("minutes/minutes.vm", MinutesPage.of(view)).show());
+    String html =
+        TestPageRenderer.html(
+            flowOf("minutes/minutes.vm", MinutesPage.of(view, "Tell Mo yourself.")).show());
 
     assertThat(html).containsSubsequence("name=\"place\"", "Ask for changes", "value=\"return\"");
     assertThat(html.contains("value=\"confirm\"")).isEqualTo(readInFull);
+    assertThat(html.contains("Tell Mo yourself.")).isEqualTo(readInFull);
   }
 }

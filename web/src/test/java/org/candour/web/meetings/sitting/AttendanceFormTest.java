@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
+import org.candour.domain.body.Seat;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
@@ -148,5 +153,70 @@ class AttendanceFormTest {
         .contains("Withdraw the arrival");
     assertThat(MeetingPages.html(kent, asScrutineer, CasePageFixture.NOW, FormData.empty()))
         .doesNotContain("Withdraw the arrival");
+  }
+
+  @Test
+  void withdraws_the_arrival_of_someone_who_did_not_attend_after_all() {
+    for (String answer : List.of("apologies", "away")) {
+      assertThat(submitted(NEXT_WEEK, "where-" + present, answer).changes())
+          .extracting(AttendanceForm.Change::command)
+          .hasAtLeastOneElementOfType(AttendanceCommand.CorrectAttendance.class)
+          .doesNotHaveAnyElementsOfTypes(AttendanceCommand.Depart.class);
+    }
+  }
+
+  @Test
+  void records_leaving_early_as_a_departure_but_only_of_someone_who_came() {
+    assertThat(submitted(CasePageFixture.NOW, "where-" + present, "left").changes())
+        .extracting(AttendanceForm.Change::command)
+        .containsExactly(new AttendanceCommand.Depart(new PersonId(present)));
+    assertThat(
+            FieldError.messageFor(
+                "where-" + absent,
+                submitted(CasePageFixture.NOW, "where-" + absent, "left").validate()))
+        .contains("has not been recorded as attending");
+  }
+
+  @Test
+  void asks_afterwards_which_item_someone_left_after() {
+    JournalEntry last = meeting.history().get(meeting.history().size() - 1);
+    JournalEntry decided = last.withEvent(new AgendaEvent.ItemConcluded("m1", "i1", "review"));
+    MeetingView held =
+        RecordCopy.with(
+            meeting,
+            "history",
+            Stream.concat(meeting.history().stream(), Stream.of(decided)).toList());
+    MeetingScreen screen = MeetingScreen.of(held, Optional.empty(), "", NEXT_WEEK);
+    FormData left = TestPageRenderer.formData("where-" + present, "left");
+
+    assertThat(new AttendanceForm(screen, left).validate())
+        .extracting(FieldError::control)
+        .containsExactly("left-at");
+    assertThat(MeetingPages.html(kent, held, NEXT_WEEK, left)).contains("After item 1");
+    assertThat(new AttendanceForm(screen, left.with("left-at", "i1")).changes())
+        .singleElement()
+        .satisfies(
+            change ->
+                assertThat(change.options().happened().orElseThrow().start())
+                    .isAfter(decided.metadata().happened().start()));
+  }
+
+  @Test
+  void leads_to_appointing_a_stand_in_who_has_no_place() {
+    List<Seat> seats = List.of(RecordCopy.with(meeting.seats().get(0), "deputyAllowed", true));
+    MeetingView withOfficer =
+        RecordCopy.with(
+            RecordCopy.with(meeting, "seats", seats),
+            "maySit",
+            List.of(new Candidate("yasmin", "Yasmin Holt", "Police", List.of(), "Police")));
+    assertThat(MeetingPages.html(kent, withOfficer, CasePageFixture.NOW, FormData.empty()))
+        .doesNotContain("people/appoint");
+    assertThat(
+            MeetingPages.html(
+                kent,
+                withOfficer,
+                CasePageFixture.NOW,
+                TestPageRenderer.formData("attendee", "yasmin")))
+        .contains("people/appoint?who=yasmin");
   }
 }
