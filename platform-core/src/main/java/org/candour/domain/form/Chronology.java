@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.time.TimeOfDayParser;
 
 /**
  * Helpers for chronology fields, which list what an agency did and when. Every entry has a date and
@@ -40,9 +39,6 @@ public final class Chronology {
 
   /** An optional yes or no column: whether the agency regards the event as key. */
   public static final String KEY_EVENT = "key-event";
-
-  private static final Pattern TIME_PATTERN =
-      Pattern.compile("([01]?[0-9]|2[0-3])[:.]([0-5][0-9])\\b.*");
 
   private Chronology() {}
 
@@ -152,15 +148,14 @@ public final class Chronology {
     return Optional.ofNullable(entry.get(DAY)).flatMap(Value::knownDay).map(day -> day.first());
   }
 
-  /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
+  /** Returns the entry's time of day if its time column starts with one, such as 2.30 pm. */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
-    Matcher matcher =
-        TIME_PATTERN.matcher(
-            Optional.ofNullable(entry.get(TIME)).map(Value::displayText).orElse(""));
-    return matcher.matches()
-        ? Optional.of(
-            LocalTime.of(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2))))
-        : Optional.empty();
+    return TimeOfDayParser.leading(timeText(entry));
+  }
+
+  /** Returns the time column as it was written, or an empty string. */
+  public static String timeText(Map<String, Value> entry) {
+    return Optional.ofNullable(entry.get(TIME)).map(Value::displayText).orElse("");
   }
 
   /**
@@ -169,7 +164,7 @@ public final class Chronology {
    */
   public static final Comparator<Map<String, Value>> IN_ORDER =
       Comparator.<Map<String, Value>, LocalDate>comparing(entry -> day(entry).orElse(LocalDate.MAX))
-          .thenComparing(entry -> time(entry).orElse(LocalTime.MIN));
+          .thenComparingInt(entry -> time(entry).map(LocalTime::toSecondOfDay).orElse(-1));
 
   /** Sorts the entries chronologically. The sort is stable. */
   public static Value.Rows sorted(List<Map<String, Value>> entries) {

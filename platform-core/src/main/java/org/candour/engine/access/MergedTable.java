@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.RepeatedRows;
 import org.candour.domain.pathway.Paper;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of several answers merged into one table, earliest first. Undated rows come last, and
- * rows with the same date stay in the order in which the agencies answered. A row that an agency
- * sends again is listed once.
+ * rows with the same date and time stay in the order in which the agencies answered. A row that an
+ * agency sends again is listed once.
  *
  * @param columns the column headings, apart from the agency
  * @param empty the number of answers without rows, because they were erased or answered "not known"
@@ -73,7 +74,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
       RestrictedContent restricted,
       SeenSubjects subjects) {
     List<GroupSubfield> parts = asked.map(Field::parts).orElse(List.of());
-    List<Line> lines = new ArrayList<>();
+    List<Map.Entry<Map<String, Value>, Line>> lines = new ArrayList<>();
     RepeatedRows repeats = new RepeatedRows();
     int empty = 0;
     for (KnownEntry known : from) {
@@ -82,20 +83,26 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
           instanceof Value.Rows rows) {
         Optional<String> agency = PaperSource.agencyOf(known.event());
         boolean marked = restricted.covers(known.sequence(), merge.question());
-        repeats.additions(agency.orElse(""), rows).stream()
-            .map(row -> line(merge, parts, agency, row))
-            .forEach(line -> lines.add(marked ? line.restricted() : line));
+        for (Map<String, Value> row : repeats.additions(agency.orElse(""), rows)) {
+          Line line = line(merge, parts, agency, row);
+          lines.add(Map.entry(row, marked ? line.restricted() : line));
+        }
       } else if (known.event().answers().containsKey(merge.question())) {
         empty++;
       }
     }
-    lines.sort(Comparator.comparing(line -> line.when().map(EventTime::start).orElse(Instant.MAX)));
+    if (asked.filter(field -> field.kind() == FieldKind.CHRONOLOGY).isPresent()) {
+      lines.sort(Map.Entry.comparingByKey(Chronology.IN_ORDER));
+    }
+    lines.sort(
+        Comparator.comparing(
+            line -> line.getValue().when().map(EventTime::start).orElse(Instant.MAX)));
     List<String> ids = parts.stream().map(part -> part.field().id()).toList();
     return new MergedTable(
         parts.stream().map(part -> part.field().label()).toList(),
         ids.indexOf(merge.by()),
         empty,
-        lines);
+        lines.stream().map(Map.Entry::getValue).toList());
   }
 
   private static Line line(

@@ -82,6 +82,7 @@ final class CaseEventValidator {
     ReviewEventValidator.requireReaderOfFacts(event, context, readership, result);
     AnsweredDeadlineValidator.validate(event, context, result);
     result.addViolation(SeenSubjects.validate(event.answers(), caseFile.journal()));
+    ChronologyValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
     new OpenChallengeValidator(context, result).validate(event);
     new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);

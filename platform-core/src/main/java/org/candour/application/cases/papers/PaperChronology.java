@@ -33,7 +33,8 @@ import org.candour.engine.protections.RestrictedWords;
  *
  * @param unsafe the words to withhold from every cell and note
  */
-public record PaperChronology(PaperSubjects subjects, SeenSubjects seen, RestrictedWords unsafe) {
+public record PaperChronology(
+    PaperSubjects subjects, SeenSubjects seen, RestrictedWords unsafe, EventOrder order) {
 
   private static final String RESPONSE = "Response or outcome";
 
@@ -74,7 +75,7 @@ public record PaperChronology(PaperSubjects subjects, SeenSubjects seen, Restric
     // The sort is stable, so a birth opens its day, and an incident or death closes it.
     List<Line> lines = new ArrayList<>(births(events));
     events.stream()
-        .sorted(Comparator.comparing(ChronologyEvent::cells, Chronology.IN_ORDER))
+        .sorted(order.comparator())
         .forEach(event -> lines.add(line(event, notes.apply(event))));
     lines.addAll(incidents());
     lines.addAll(deaths());

@@ -13,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,16 +20,17 @@ import org.candour.application.cases.returns.ChronologyTarget.Entry;
 import org.candour.application.common.imports.CellDate;
 import org.candour.application.common.imports.CellDateParser;
 import org.candour.application.common.imports.CellDateParser.Order;
-import org.candour.application.common.imports.CellTimeParser;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportRow;
 import org.candour.application.common.imports.ImportTarget;
 import org.candour.application.common.imports.YesOrNo;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.form.ChronologyDates;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.time.TimeOfDayParser;
 import org.candour.engine.family.SeenSubjects;
 
 /** Parses the rows of one file into chronology entries. */
@@ -38,10 +38,6 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   static final String CHANGE_ORDER = " Correct them, or change “Dates have the month first”.";
 
   private static final Set<String> NOT_KNOWN = Set.of("not known", "unknown", "n/k", "n/a", "?");
-
-  /** Text meant as a clock time. Other text, such as "after school", is also a valid time. */
-  private static final Pattern CLOCK =
-      Pattern.compile("(?i)(\\d{1,2})[:.](\\d{2})(:\\d{2})? ?([ap]m|h|hrs)?");
 
   /** A spreadsheet drops the last zero of 9.30, because it takes it for a number. */
   private static final Pattern TIME_AS_NUMBER = Pattern.compile("([01]?\\d|2[0-3])\\.[1-5]");
@@ -152,7 +148,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     String text = Optional.ofNullable(entry.get(id)).map(Value::displayText).orElse("");
     return ImportColumn.normaliseValue(
         id.equals(Chronology.TIME)
-            ? CellTimeParser.parse(text).map(LocalTime::toString).orElse(text)
+            ? TimeOfDayParser.exact(text).map(LocalTime::toString).orElse(text)
             : text);
   }
 
@@ -234,22 +230,23 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     }
     Optional<LocalTime> guessed = Optional.empty();
     if (TIME_AS_NUMBER.matcher(text).matches()) {
-      guessed = CellTimeParser.parse(text + "0");
+      guessed = TimeOfDayParser.exact(text + "0");
     } else if (FRACTION_OF_DAY.matcher(text).matches()) {
       guessed =
           Optional.of(LocalTime.MIN.plusMinutes(Math.round(Double.parseDouble(text) * 24 * 60)));
+    } else if (!text.contains(":") && TimeOfDayParser.withoutHalfOfDay(text).isPresent()) {
+      guessed = TimeOfDayParser.exact(text);
     }
     if (guessed.isPresent()) {
       row.guess(column, quote(text) + " is read as " + guessed.get() + ".");
       return guessed.get().toString();
     }
-    Matcher clock = CLOCK.matcher(text);
-    if (clock.matches()
-        && (Integer.parseInt(clock.group(1)) > 23 || Integer.parseInt(clock.group(2)) > 59)) {
-      row.discard(column, quote(text) + " is not a real time. Write a time from 00:00 to 23:59.");
+    Optional<String> problem = ChronologyDates.timeProblem(text);
+    if (problem.isPresent()) {
+      row.discard(column, problem.get());
       return "";
     }
-    return CellTimeParser.parse(text).map(LocalTime::toString).orElse(text);
+    return TimeOfDayParser.exact(text).map(LocalTime::toString).orElse(text);
   }
 
   /**
@@ -297,12 +294,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       String id = part.field().id();
       Value value = entry.get(id);
       if (value != null) {
-        if (value.knownDay().filter(day -> day.first().isAfter(today)).isPresent()) {
-          row.reject(
-              id,
-              quote(value.displayText())
-                  + " is in the future. Write the date on which it happened.");
-        }
+        ChronologyDates.dayProblem(value, today).ifPresent(problem -> row.reject(id, problem));
         part.field()
             .validate(value)
             .ifPresent(

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.ReturnReadCheck;
 import org.candour.application.common.command.Outcome;
@@ -15,6 +16,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.ChronologyDates;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -96,6 +98,10 @@ record ReturnCommandHandler(
                 asked
                     .get(id)
                     .validate(value)
+                    .or(
+                        () ->
+                            ChronologyDates.validate(
+                                asked.get(id), value, held(id), context.today()))
                     .map(ReturnCommandHandler::refused)
                     .ifPresent(this::fail);
               }
@@ -104,6 +110,14 @@ record ReturnCommandHandler(
                 throw new RollbackException(new Outcome.Changed<>(at));
               }
             });
+  }
+
+  /** Returns the draft's answer to a question. It is read only if the stream is. */
+  private Stream<Value> held(String question) {
+    return Stream.of(at)
+        .flatMap(draft -> views().saved(draft).stream())
+        .filter(row -> row.field().equals(question))
+        .map(row -> JournalFormat.readValue(row.content().array()));
   }
 
   /** Last write wins, because the sender sees the chosen answer before submitting the return. */

@@ -16,6 +16,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.domain.time.TimeOfDayParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -310,14 +311,18 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
     }
     Matcher zoned = ZONED.matcher(rest);
     if (zoned.matches() && !rest.matches("\\d\\d?:\\d\\d ?-\\d\\d:\\d\\d")) {
-      return CellTimeParser.parse(zoned.group(1)).map(time -> inLondon(date, time, zoned.group(2)));
+      return TimeOfDayParser.exact(zoned.group(1))
+          .map(time -> inLondon(date, time, zoned.group(2)));
     }
-    Optional<LocalTime> time = CellTimeParser.parse(rest.replaceFirst(" (gmt|bst)$", ""));
+    Optional<LocalTime> time = TimeOfDayParser.exact(rest);
     if (time.isPresent()) {
       return Optional.of(at(date.atTime(time.get()), true));
     }
     boolean times = rest.matches("\\d\\d?[:.]\\d\\d ?(-|to) ?\\d\\d?[:.]\\d\\d");
-    return times || !rest.matches(".*\\d.*")
+    boolean approximate =
+        TimeOfDayParser.parse(rest).isPresent()
+            || (TimeOfDayParser.withoutHalfOfDay(rest).isPresent() && !rest.matches("\\d"));
+    return times || approximate || !rest.matches(".*\\d.*")
         ? Optional.of(plain.withQualifier(rest))
         : Optional.empty();
   }

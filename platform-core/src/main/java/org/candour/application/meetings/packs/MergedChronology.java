@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.papers.EventOrder;
 import org.candour.application.cases.papers.PaperChronology;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.TableLayout;
@@ -40,7 +41,7 @@ record MergedChronology(PackReviewSnapshot of) {
 
   Stream<PackedPart> all() {
     return Stream.concat(
-        chronology().stream(),
+        chronology(),
         mergingPapers()
             .filter(paper -> !isChronology(paper.paper()))
             .flatMap(paperStatus -> merged(paperStatus).stream()));
@@ -95,7 +96,8 @@ record MergedChronology(PackReviewSnapshot of) {
             .toList());
   }
 
-  private Optional<PackedPart> chronology() {
+  /** Returns it in order of time, and in the order that older packs keep. */
+  private Stream<PackedPart> chronology() {
     List<ChronologyEvent> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
     RestrictedContent restricted = RestrictedContent.in(of.view().history());
@@ -122,17 +124,24 @@ record MergedChronology(PackReviewSnapshot of) {
       }
     }
     if (entries.isEmpty()) {
-      return Optional.empty();
+      return Stream.empty();
     }
+    return Stream.of(
+        chronology(entries, from, withheld, EventOrder.BY_TIME),
+        chronology(entries, from, withheld, EventOrder.BY_LEADING_FIGURES)
+            .usedAs(PackedPart.Use.LEFT_OUT));
+  }
+
+  private PackedPart chronology(
+      List<ChronologyEvent> entries, Set<Long> from, boolean withheld, EventOrder order) {
+    String id = "chronology" + (order == EventOrder.BY_TIME ? PackedPart.BY_TIME : "");
     Passage.Table table =
-        new PaperChronology(of.subjects(), of.view().seenSubjects(), of.unsafe())
+        new PaperChronology(of.subjects(), of.view().seenSubjects(), of.unsafe(), order)
             .withNotes(NAME, entries);
-    PackedPart part = part("chronology", NAME, from, table).as(PackedPart.Kind.CHRONOLOGY);
-    return Optional.of(
-        withheld
-            ? part.with(
-                List.of(table, new Passage.Note("Some events are withheld from this copy.")))
-            : part);
+    PackedPart part = part(id, NAME, from, table).as(PackedPart.Kind.CHRONOLOGY);
+    return withheld
+        ? part.with(List.of(table, new Passage.Note("Some events are withheld from this copy.")))
+        : part;
   }
 
   private List<Field> chronologies(String step) {

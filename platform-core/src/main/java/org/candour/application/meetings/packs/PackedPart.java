@@ -62,6 +62,9 @@ record PackedPart(
   /** Ends the key of a whole referral. Older packs have room only for an extract, without this. */
   static final String WHOLE = ".whole";
 
+  /** In the key of a chronology. Older packs keep their order of events, and lack this. */
+  static final String BY_TIME = ".timed";
+
   /** The variant of an entry that was withdrawn after the pack was created. */
   static final String WITHDRAWN = "back";
 
@@ -136,7 +139,9 @@ record PackedPart(
 
   /** Whether a new pack needs it, after packs that have these keys. */
   boolean isNewAfter(Set<String> packed) {
-    return use != Use.LEFT_OUT && !packed.contains(key) && !packed.contains(key.replace(WHOLE, ""));
+    return use != Use.LEFT_OUT
+        && !packed.contains(key)
+        && !packed.contains(key.replace(WHOLE, "").replace(BY_TIME, ""));
   }
 
   /** Whether the summary may quote it, apart from any restricted answers. */

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.application.cases.papers.EventOrder;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
@@ -19,6 +20,7 @@ enum ReportLayout {
   private static final int FIRST_IN_MARKDOWN = 3;
   private static final int FIRST_TABULATING_DEATHS = 3;
   private static final int FIRST_CONCISE = 4;
+  private static final int FIRST_READING_EVERY_TIME = 6;
   private static final int FIRST_CREDITING_ORGANISATIONS = 6;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
@@ -59,6 +61,12 @@ enum ReportLayout {
   /** Whether the table of subjects alone says which of them died. */
   static boolean tabulatesDeaths(ReportStatus status) {
     return number(status) >= FIRST_TABULATING_DEATHS;
+  }
+
+  static EventOrder eventOrder(ReportStatus status) {
+    return number(status) >= FIRST_READING_EVERY_TIME
+        ? EventOrder.BY_TIME
+        : EventOrder.BY_LEADING_FIGURES;
   }
 
   /** Returns the format of drafted text. */

@@ -117,7 +117,8 @@ record ReportViewBuilder(
         ReportLayout.hasEveryReferral(status),
         ReportLayout.creditsOrganisations(status)
             ? Optional.of(fixed.map(entry -> now.asOf(entry.metadata().recorded())).orElse(now))
-            : Optional.empty());
+            : Optional.empty(),
+        ReportLayout.eventOrder(status));
   }
 
   private List<ReportSection> withPrintGaps(

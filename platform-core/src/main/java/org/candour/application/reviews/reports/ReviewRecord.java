@@ -2,7 +2,6 @@ package org.candour.application.reviews.reports;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.application.cases.papers.EventOrder;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.people.organisations.ReferrerListing;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Chronology;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.Disagreement;
@@ -50,6 +49,7 @@ public final class ReviewRecord {
   private final Family family;
   private final ReviewAnswers answers;
   private final Optional<Directory> directory;
+  private final EventOrder eventOrder;
 
   /**
    * Reads a review as it was at an entry.
@@ -64,7 +64,9 @@ public final class ReviewRecord {
       ReviewStatus review,
       long lastEntry,
       boolean wholeCase,
-      Optional<Directory> directory) {
+      Optional<Directory> directory,
+      EventOrder eventOrder) {
+    this.eventOrder = eventOrder;
     this.directory = directory;
     this.view = view;
     this.review = review;
@@ -87,7 +89,12 @@ public final class ReviewRecord {
 
   /** Reads a review as it is now. */
   public static ReviewRecord current(CaseView view, ReviewStatus review) {
-    return new ReviewRecord(view, review, Long.MAX_VALUE, true, Optional.empty());
+    return new ReviewRecord(
+        view, review, Long.MAX_VALUE, true, Optional.empty(), EventOrder.BY_TIME);
+  }
+
+  EventOrder eventOrder() {
+    return eventOrder;
   }
 
   CaseView view() {
@@ -249,7 +256,7 @@ public final class ReviewRecord {
         .filter(answer -> answer.field().kind() == FieldKind.CHRONOLOGY)
         .flatMap(ReviewRecord::events)
         .filter(ChronologyEvent::isKey)
-        .sorted(Comparator.comparing(ChronologyEvent::cells, Chronology.IN_ORDER))
+        .sorted(eventOrder.comparator())
         .toList();
   }
 
@@ -269,7 +276,7 @@ public final class ReviewRecord {
             Map.entry(answer.sequence() + "-" + answer.field().id() + "-" + row, rows.get(row)));
       }
     }
-    found.sort(Comparator.comparing(event -> event.getValue().cells(), Chronology.IN_ORDER));
+    found.sort(Map.Entry.comparingByValue(eventOrder.comparator()));
     Map<String, ChronologyEvent> byId = new LinkedHashMap<>();
     found.forEach(event -> byId.put(event.getKey(), event.getValue()));
     return byId;

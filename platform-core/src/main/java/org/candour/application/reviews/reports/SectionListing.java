@@ -90,7 +90,8 @@ record SectionListing(ReportMaterial material, ReportSection section) {
             new PaperChronology(
                     material.subjects(),
                     material.record().view().seenSubjects(),
-                    material.restricted())
+                    material.restricted(),
+                    material.record().eventOrder())
                 .withoutNotes("Events", events));
       }
     }

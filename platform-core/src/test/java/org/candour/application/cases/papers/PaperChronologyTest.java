@@ -60,7 +60,8 @@ class PaperChronologyTest {
     return new PaperChronology(
         subjects(all),
         SeenSubjects.NONE,
-        RestrictedWords.of("The neighbour is our source.", List.of()));
+        RestrictedWords.of("The neighbour is our source.", List.of()),
+        EventOrder.BY_TIME);
   }
 
   @Test

@@ -372,4 +372,28 @@ class ChronologyTargetTest {
     assertThat(preview.parsedRows().toString()).doesNotContain("Mila", "John");
     assertThat(messages(preview.guesses()).toString()).contains("“John Reed” or “John Cole”");
   }
+
+  @Test
+  void reads_times_as_the_form_does_and_keeps_their_words() throws Exception {
+    ImportPreview<Entry> preview =
+        preview(
+            """
+            Date,Time,Event
+            3/5/2024,14h30,Seen
+            3/5/2024,about 3pm,Seen
+            4/5/2024 about 3ish,,Seen
+            5/5/2024,2570 hrs,Seen
+            6/5/2024,2.30,Seen
+            """);
+
+    assertThat(taken(preview))
+        .containsExactly(
+            "3 May 2024|14:30||Seen|",
+            "3 May 2024|about 3pm||Seen|",
+            "4 May 2024|about 3ish||Seen|",
+            "5 May 2024|||Seen|",
+            "6 May 2024|02:30||Seen|");
+    assertThat(messages(preview.guesses()).toString())
+        .contains("“2570 hrs” is not a real time", "“2.30” is read as 02:30");
+  }
 }

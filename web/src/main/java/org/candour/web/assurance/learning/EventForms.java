@@ -37,7 +37,7 @@ record EventForms(LearningTarget target, FlashMessage done) {
   private static final Control<String> VENUE = Control.text(LearningEvent.VENUE);
   private static final Control<List<String>> INVITED = Control.checkboxes("agencies");
   private static final Control<List<String>> ATTENDED = Control.checkboxes("attended");
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm");
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
   public record DetailsView(LearningTarget target, CheckboxOptions agencies) {}
 

@@ -8,6 +8,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,11 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.ChronologyDates;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractPageController;
@@ -113,7 +117,7 @@ public class ChronologyController extends AbstractPageController {
     String edited = data.text(EDITED_ENTRY);
     FormAnswers entry = FormAnswers.read(ChronologyPage.ENTRY, draft.columns(), data);
     return flow(draft, edited)
-        .check(sent -> checkEntry(draft, entry, data))
+        .check(sent -> checkEntry(draft, entry, data, LondonTime.dayOf(now())))
         .ifValid(
             data,
             () ->
@@ -124,8 +128,8 @@ public class ChronologyController extends AbstractPageController {
                             edited, List.of(WhoSeenControl.apply(data, entry.values())))));
   }
 
-  private static List<FieldError> checkEntry(
-      DraftChronology draft, FormAnswers entry, FormData data) {
+  static List<FieldError> checkEntry(
+      DraftChronology draft, FormAnswers entry, FormData data, LocalDate today) {
     List<FieldError> errors = new ArrayList<>(entry.errors());
     for (GroupSubfield part : draft.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
@@ -135,6 +139,13 @@ public class ChronologyController extends AbstractPageController {
         errors.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
       }
     }
+    Optional.ofNullable(entry.values().get(Chronology.DAY))
+        .flatMap(day -> ChronologyDates.dayProblem(day, today))
+        .map(problem -> FieldError.input(ChronologyPage.ENTRY + Chronology.DAY, problem))
+        .ifPresent(errors::add);
+    ChronologyDates.timeProblem(Chronology.timeText(entry.values()))
+        .map(problem -> FieldError.input(ChronologyPage.ENTRY + Chronology.TIME, problem))
+        .ifPresent(errors::add);
     draft.whoSeen().error(data, entry.values()).ifPresent(errors::add);
     return errors;
   }

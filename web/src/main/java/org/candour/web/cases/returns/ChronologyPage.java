@@ -42,6 +42,10 @@ public record ChronologyPage(
   static final String ENTRY = "entry-";
   private static final int SIZE = 50;
 
+  private static final String TIME_HINT =
+      "For example, 2.30pm or 14:30. Add am or pm unless you use the 24-hour clock. An entry with"
+          + " only words, such as “evening” or “about 3”, comes first on its day.";
+
   /** An entry and the URL for editing it. */
   public record Row(int number, List<String> cells, String href) {}
 
@@ -93,9 +97,10 @@ public record ChronologyPage(
 
   private static Question question(GroupSubfield part, FormData formData, List<FieldError> errors) {
     boolean day = part.field().id().equals(Chronology.DAY);
+    Field field =
+        part.field().id().equals(Chronology.TIME) ? part.field().withHint(TIME_HINT) : part.field();
     Question question =
-        Question.of(
-            ENTRY + part.field().id(), part.field(), Optional.empty(), day, formData, errors);
+        Question.of(ENTRY + field.id(), field, Optional.empty(), day, formData, errors);
     return part.needed() ? question.asRequired() : question;
   }
 }

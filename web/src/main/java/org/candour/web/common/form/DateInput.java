@@ -98,12 +98,9 @@ public record DateInput(Optional<EventTime> when, Optional<String> error) {
     if (time.isEmpty()) {
       return new DateInput(Optional.of(new OnDate(date)), Optional.empty());
     }
-    Optional<String> hour = TimeOfDayParser.ambiguousHour(time);
-    if (hour.isPresent()) {
-      return invalid("must say whether it is " + hour.get() + "am or " + hour.get() + "pm");
-    }
-    return TimeOfDayParser.parse(time)
-        .map(t -> at(date.atTime(t)))
+    return TimeOfDayParser.withoutHalfOfDay(time)
+        .map(clock -> invalid("must say whether it is " + clock + "am or " + clock + "pm"))
+        .or(() -> TimeOfDayParser.parse(time).map(t -> at(date.atTime(t))))
         .orElse(invalid("must have a time such as 9:15am or 14:30, or no time"));
   }
 

@@ -16,7 +16,7 @@ import org.candour.domain.time.LondonTime;
 
 /** Converts known values to form data, for prefilling a form. */
 public final class FormPrefill {
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("H:mm");
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
   private FormPrefill() {}
 

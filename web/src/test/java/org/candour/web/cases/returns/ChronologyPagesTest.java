@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.candour.application.cases.returns.ChronologyTarget;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnView.Saved;
@@ -37,6 +38,7 @@ import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Pager;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.Question;
 import org.candour.web.common.savedforms.UnsentDrafts;
@@ -271,5 +273,29 @@ class ChronologyPagesTest {
     assertFalse(control.error(control.prefill(FormData.empty(), yes), yes).isPresent());
     assertTrue(control.error(FormData.empty(), yes).isPresent());
     assertTrue(control.error(ticked, Map.of(Chronology.SEEN, new Value.YesNo(false))).isPresent());
+  }
+
+  @Test
+  void explain_the_time_and_refuse_only_an_impossible_time_or_a_future_day() {
+    Field timed =
+        Chronology.field(
+            "chronology", "What?", Optional.empty(), Optional.empty(), Chronology.defaultColumns());
+    DraftChronology draft =
+        new DraftChronology(
+            asking(new Value.Text("")),
+            new PathwayQuestion(timed, Optional.empty(), Set.of(), Optional.empty(), Set.of()));
+    LocalDate today = LocalDate.of(2026, 1, 5);
+    FormData typed = FormData.empty().with("entry-event", "Seen").with("entry-day", today);
+    Function<FormData, List<FieldError>> errors =
+        data ->
+            ChronologyController.checkEntry(
+                draft, FormAnswers.read(ChronologyPage.ENTRY, draft.columns(), data), data, today);
+
+    assertTrue(list(draft, "").contains("comes first on its day"));
+    assertEquals(List.of(), errors.apply(typed.with("entry-time", "about 3ish")));
+    List<FieldError> both =
+        errors.apply(typed.with("entry-time", "25:70").with("entry-day", today.plusDays(1)));
+    assertTrue(FieldError.messageFor("entry-time", both).contains("not a real time"));
+    assertTrue(FieldError.messageFor("entry-day", both).contains("in the future"));
   }
 }

@@ -46,6 +46,10 @@ class DateInputTest {
           0930; 9 30; 9.30am.; 9.30 a.m. | 9:30am
           10 o’clock                     | 10am
           2 pm                           | 2pm
+          14h30; 1430 hrs; 14:30, approx | 2:30pm
+          half past two in the afternoon | 2:30pm
+          about 3pm; 3ish pm             | 3pm
+          02:30; 0230                    | 2:30am
           12 pm; Midday; 12 noon         | midday
           """)
   void has_the_time_as_people_write_it(String spellings, String shown) {
@@ -74,9 +78,15 @@ class DateInputTest {
           31 | 12 | 1899 | ''    | must be in the years 1900 to 2150
           '' | 1  | 2026 | ''    | must have a day, a month and a year
           14 | 1  | 2026 | 25:00 | must
-          14 | 1  | 2026 | 13pm  | must
+          14 | 1  | 2026 | 13am  | must
           14 | 1  | 2026 | 2     | must say whether it is 2am or 2pm
-          29 | 3  | 2026 | 1:30  | clocks went forward
+          14 | 1  | 2026 | about 3ish | must say whether it is 3am or 3pm
+          14 | 1  | 2026 | half past two | must say whether it is 2:30am or 2:30pm
+          14 | 1  | 2026 | 2.30  | must say whether it is 2:30am or 2:30pm
+          14 | 1  | 2026 | 25:70 | must have a time such as
+          14 | 1  | 2026 | before 3pm | must have a time such as
+          14 | 1  | 2026 | 2-3pm | must have a time such as
+          29 | 3  | 2026 | 01:30 | clocks went forward
           """)
   void is_refused(String day, String month, String year, String time, String message) {
     assertThat(read(day, month, year, time).error().orElseThrow()).contains(message);
