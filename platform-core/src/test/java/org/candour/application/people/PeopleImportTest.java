@@ -444,4 +444,31 @@ class PeopleImportTest {
         .extracting(sign -> sign.substring(0, 5))
         .containsExactly("Row 2", "Row 3", "Row 4");
   }
+
+  @Test
+  void remembers_what_a_blank_means_only_for_a_list_with_the_same_headings(TestStore db)
+      throws Exception {
+    Unit unit = Unit.on(db);
+    ImportChoices matched =
+        new ImportChoices(
+                Map.of(),
+                Map.of(new ImportChoices.ColumnText("status", "Status: (empty)"), "current"),
+                Set.of())
+            .with(ImportOption.NO_LEAVERS);
+    String list = "Name|Email|Agency|Status%s\n%s|%<s@x.org|Northshire ICB|\n";
+    done(unit.importer(true).confirm(list(list.formatted("", "Bo")), matched));
+
+    assertThat(
+            unit.importer(true).preview(list(list.formatted("", "Cy")), ImportChoices.NONE).taken())
+        .hasSize(1);
+    assertThat(
+            unit.importer(true)
+                .preview(list(list.formatted("|Team", "Cy")), ImportChoices.NONE)
+                .taken())
+        .isEmpty();
+  }
+
+  private static TableFile list(String text) throws UnreadableTableException {
+    return TableReader.read(text.getBytes(StandardCharsets.UTF_8));
+  }
 }

@@ -9,9 +9,12 @@ import java.util.stream.Collectors;
 /** A cell's text with its heading, because "Yes" means the opposite under "Left?" and "Current". */
 public record HeadedText(String heading, String text) {
 
+  /** How a blank cell is shown. */
+  static final String EMPTY = "(empty)";
+
   /** Returns the text that the user matches, such as "Left?: Yes". */
   public String shown() {
-    String value = text.isEmpty() ? "(empty)" : ImportRow.excerpt(text) + symbolNames();
+    String value = text.isEmpty() ? EMPTY : ImportRow.excerpt(text) + symbolNames();
     return heading.isEmpty() ? value : heading + ": " + value;
   }
 

@@ -184,7 +184,12 @@ public final class ImportRow {
    */
   public Optional<String> meaning(String column, HeadedText cell, String suggestion) {
     return values
-        .match(column, cell, number(), suggestion)
+        .match(
+            column,
+            cell,
+            number(),
+            cell.text().isEmpty() ? layout.letteredHeadings() : List.of(),
+            suggestion)
         .or(() -> reject("“" + cell.shown() + "” is not understood." + MATCH_IT));
   }
 

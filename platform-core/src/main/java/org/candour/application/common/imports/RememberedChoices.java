@@ -47,6 +47,11 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     return find(valueKey(text, sheetName));
   }
 
+  /** A blank means the same again only in a sheet that has all the same headings. */
+  Optional<String> blank(ColumnText text, List<String> headings) {
+    return headings.isEmpty() ? Optional.empty() : find(valueKey(text, "") + headingsKey(headings));
+  }
+
   private Optional<String> find(String key) {
     return byFingerprint.isEmpty()
         ? Optional.empty()
@@ -63,6 +68,15 @@ record RememberedChoices(Map<String, String> byFingerprint) {
         choices.put(fingerprint(sheet.number() + key), Boolean.toString(sheet.included()));
         if (sheet.included()) {
           choices.put(fingerprint(key), encode(sheet.columns()));
+          preview.values().stream()
+              .filter(match -> match.text().endsWith(": " + HeadedText.EMPTY))
+              .filter(match -> !match.value().isEmpty() && !match.suggested())
+              .forEach(
+                  match ->
+                      choices.put(
+                          fingerprint(
+                              valueKey(new ColumnText(match.column(), match.text()), "") + key),
+                          match.value()));
         }
       }
     }

@@ -61,14 +61,18 @@ final class ValueMatcher {
    * Returns the id of the value that a text maps to under its heading.
    *
    * @param row tells apart long texts that start alike
+   * @param headings those of its sheet, with which a blank is remembered
    */
-  Optional<String> match(String column, HeadedText cell, int row, String suggestion) {
+  Optional<String> match(
+      String column, HeadedText cell, int row, List<String> headings, String suggestion) {
     return count(
         column,
         cell.shown() + (cell.isShortened() ? " (row " + row + ")" : ""),
         0,
         key ->
-            chosen(key, cell.isComplete() ? remembered.value(key, "") : Optional.empty())
+            chosen(
+                    key,
+                    cell.isComplete() ? remembered.value(key, "") : remembered.blank(key, headings))
                 .or(() -> cell.stated(valuesOf(column)).map(ImportOption::id)),
         suggestion);
   }

@@ -51,8 +51,9 @@ record ReviewStateParser(HistoryCells cells, LocalDate today) {
       return State.FINISHED;
     }
     boolean dormant = !row.has(ENDED) && dates.end().plusYears(DORMANT_YEARS).isBefore(today);
-    return cells
-        .choiceForBlank(STATUS)
+    return Optional.of(STATUS)
+        .filter(column -> row.line(column).isEmpty())
+        .flatMap(cells::choiceForBlank)
         .flatMap(ReviewStateParser::ofCode)
         .or(() -> before)
         .orElse(dormant ? State.FINISHED : State.UNFINISHED);

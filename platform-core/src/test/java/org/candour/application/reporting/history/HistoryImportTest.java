@@ -571,4 +571,28 @@ class HistoryImportTest {
         .extracting(item -> item.progress().due().map(LocalDate::toString).orElse(""))
         .containsExactly("2025-06-30", "2026-02-28", "2025-05-31", "2025-03-14", "2028-03-31", "");
   }
+
+  @Test
+  void asks_about_a_missing_status_only_for_rows_that_have_none() throws Exception {
+    TableFile file =
+        csv(
+            """
+            Ref,Referred,Status
+            RR 08/24,15/1/2024,With the author
+            RR 09/24,16/1/2024,
+            """);
+
+    assertThat(
+            history()
+                .importer(panel.user("manager"), REVIEWS)
+                .orElseThrow()
+                .preview(
+                    file,
+                    new ImportChoices(
+                        Map.of(), Map.of(new ColumnText("type", ""), "rapid"), Set.of()))
+                .values())
+        .filteredOn(match -> match.column().equals("status"))
+        .extracting(match -> match.text() + ":" + match.rows())
+        .containsExactly("With the author:1", ":1");
+  }
 }

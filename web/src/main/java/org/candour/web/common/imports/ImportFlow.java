@@ -45,7 +45,7 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
     TableFile file = form.tables();
     ImportChoices choices = form.choices();
     ImportPreview<?> preview = importer.preview(file, choices);
-    FormFlow flow = previewFlow(form.fileName(), file, preview);
+    FormFlow flow = previewFlow(form.fileName(), file, choices, preview);
     if (!form.confirms()) {
       return show(flow, preview);
     }
@@ -76,7 +76,7 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
       }
       TableFile file = ImportSource.read(importer.user().partnership(), upload.content().array());
       ImportPreview<?> preview = importer.preview(file, importer.suggestedChoices(file));
-      return show(previewFlow(upload.name(), file, preview), preview);
+      return show(previewFlow(upload.name(), file, ImportChoices.NONE, preview), preview);
     } catch (UnreadableTableException unreadable) {
       return rejectFile(unreadable.problem() + " " + unreadable.remedy());
     }
@@ -90,9 +90,10 @@ public record ImportFlow(TableImport importer, ImportPage.Wording wording, Page 
     return FormFlow.of(TEMPLATE, layout, form -> new ImportPage(wording, List.of()));
   }
 
-  private FormFlow previewFlow(String fileName, TableFile file, ImportPreview<?> preview) {
+  private FormFlow previewFlow(
+      String fileName, TableFile file, ImportChoices choices, ImportPreview<?> preview) {
     return FormFlow.of(
-            TEMPLATE, layout, form -> ImportPage.preview(wording, fileName, file, preview))
+            TEMPLATE, layout, form -> ImportPage.preview(wording, fileName, file, choices, preview))
         .refusals(
             reasons ->
                 withProblems(reasons.stream().map(reason -> FieldError.of(reason, "")), preview));

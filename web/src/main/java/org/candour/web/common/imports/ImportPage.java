@@ -2,8 +2,12 @@ package org.candour.web.common.imports;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportChoices.ColumnText;
 import org.candour.application.common.imports.ImportColumn;
 import org.candour.application.common.imports.ImportPreview;
 import org.candour.application.common.imports.ImportPreview.ColumnMatch;
@@ -43,6 +47,8 @@ public record ImportPage(Wording wording, List<Preview> previews) {
    *
    * @param tables the file's tables, encoded for resubmission
    * @param guesses the remarks on rows beyond those that are shown
+   * @param unlisted the user's matches for texts that this preview did not reach, which the form
+   *     carries on in case a later one does
    */
   public record Preview(
       String fileName,
@@ -50,7 +56,8 @@ public record ImportPage(Wording wording, List<Preview> previews) {
       String fingerprint,
       ImportPreview<?> result,
       RowReport leftOut,
-      RowReport guesses) {
+      RowReport guesses,
+      List<Map.Entry<ColumnText, String>> unlisted) {
 
     public String count(int rows) {
       return Plural.groupedCount(rows, "row");
@@ -128,7 +135,15 @@ public record ImportPage(Wording wording, List<Preview> previews) {
   }
 
   static ImportPage preview(
-      Wording wording, String fileName, TableFile file, ImportPreview<?> result) {
+      Wording wording,
+      String fileName,
+      TableFile file,
+      ImportChoices choices,
+      ImportPreview<?> result) {
+    Set<ColumnText> listed =
+        result.values().stream()
+            .map(match -> new ColumnText(match.column(), match.text(), match.sheet()))
+            .collect(Collectors.toSet());
     List<? extends Taken<?>> shown = shownRows(result);
     boolean nameSheets = result.sheets().size() > 1;
 
@@ -145,7 +160,11 @@ public record ImportPage(Wording wording, List<Preview> previews) {
                     result.guesses().stream()
                         .filter(remark -> shown.stream().noneMatch(remark::isAbout))
                         .toList(),
-                    nameSheets))));
+                    nameSheets),
+                choices.values().entrySet().stream()
+                    .filter(
+                        match -> !match.getValue().isEmpty() && !listed.contains(match.getKey()))
+                    .toList())));
   }
 
   private static List<? extends Taken<?>> shownRows(ImportPreview<?> result) {

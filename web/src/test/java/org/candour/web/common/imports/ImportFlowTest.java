@@ -251,7 +251,8 @@ class ImportFlowTest {
     RowReport none = new RowReport(List.of(), 0);
     ImportPage page =
         new ImportPage(
-            WORDING, List.of(new ImportPage.Preview("ours.xlsx", "", "", result, none, none)));
+            WORDING,
+            List.of(new ImportPage.Preview("ours.xlsx", "", "", result, none, none, List.of())));
 
     assertThat(rendered("imports/import.vm", page))
         .contains(
@@ -280,5 +281,18 @@ class ImportFlowTest {
     press("take", "value-0", "current", "leavers", "no");
     assertThat(html).contains("Check it, then save", "who has left");
     assertThat(saved).containsExactly(List.of("Ann"));
+  }
+
+  @Test
+  void keep_a_match_while_its_text_is_out_of_the_preview() {
+    target = new Members();
+    upload("Name,Status\nBo,Serving\n");
+    press("preview", "value-0", "current");
+
+    press("preview", "column-1-B", "", "sheet-1", "yes");
+    assertThat(html).doesNotContain("Match the values");
+    press("preview", "column-1-B", "status", "sheet-1", "yes");
+
+    assertThat(html).containsPattern("value=\"current\" selected");
   }
 }
