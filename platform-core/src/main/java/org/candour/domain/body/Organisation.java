@@ -38,6 +38,23 @@ public record Organisation(
     return nameKey(name).equals(nameKey(other));
   }
 
+  /**
+   * Whether two names differ only as people shorten them, as "St Bedes Primary" and "St Bede's
+   * Primary School" do. "St Bede's" alone may be a church, so it is another name.
+   */
+  public static boolean isVariantName(String name, String other) {
+    return shortKey(name).equals(shortKey(other));
+  }
+
+  private static String shortKey(String name) {
+    return nameKey(
+        name.toLowerCase(Locale.ROOT)
+            .replaceFirst("^\\s*the\\s", "")
+            .replaceAll("\\bsaint\\b", "st")
+            .replace("&", "and")
+            .replaceAll("\\b(primary|secondary|infants?|junior|high|grammar)\\s+school\\b", "$1"));
+  }
+
   /** Returns the name with the location, which is unique in the partnership. */
   public String displayName() {
     return displayName(name, location);

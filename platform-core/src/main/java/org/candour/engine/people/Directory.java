@@ -84,7 +84,17 @@ public record Directory(List<Organisation> all, List<JournalEntry> entries) {
     return all.stream()
         .filter(known -> Organisation.isSameName(known.displayName(), name))
         .findFirst()
-        .or(() -> namesakes.size() == 1 ? Optional.of(namesakes.get(0)) : Optional.empty());
+        .or(() -> sole(namesakes))
+        .or(
+            () ->
+                sole(
+                    all.stream()
+                        .filter(known -> Organisation.isVariantName(known.name(), name))
+                        .toList()));
+  }
+
+  private static Optional<Organisation> sole(List<Organisation> found) {
+    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
   }
 
   /** Returns the organisations as parties to cases. */

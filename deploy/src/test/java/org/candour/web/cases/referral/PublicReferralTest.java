@@ -36,6 +36,9 @@ import org.candour.application.cases.referral.PublicReferralView;
 import org.candour.application.cases.referral.ReferralInbox;
 import org.candour.application.cases.referral.ReferralInbox.Filter;
 import org.candour.application.cases.referral.SentReferral;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PublicReferralCommand.AcceptReferral;
 import org.candour.application.common.command.PublicReferralCommand.AddReferral;
@@ -584,5 +587,29 @@ class PublicReferralTest {
         .containsExactly("Reply to the referral from Larch House");
     assertThat(desk.casework.cases().refer(desk.user("dee"), form.command(), NOW))
         .isInstanceOf(Outcome.Refused.class);
+  }
+
+  @Test
+  void asks_which_organisation_refers_under_an_agency_that_stands_for_several() {
+    FormData unnamed =
+        desk.answers("A fall.").with("agency", "council").with(Referrer.ORGANISATION, "");
+    FormData mistyped = unnamed.with(Referrer.EMAIL, "jo@larch");
+    assertThat(sendPage(mistyped)).doesNotContain("Enter the name of the organisation");
+
+    done(
+        desk.casework
+            .organisations()
+            .execute(
+                desk.user("mo"),
+                new OrganisationCommand.AddOrganisation(
+                    new OrganisationDetails(
+                        "council", "Mill School", "", Optional.empty(), Optional.empty()),
+                    Optional.empty(),
+                    false),
+                CommandOptions.now()));
+
+    assertThat(sendPage(unnamed))
+        .contains("Enter the name of the organisation")
+        .doesNotContain("Mill School");
   }
 }

@@ -174,7 +174,9 @@ final class ReturnRequestHandler {
       String id =
           FieldPrefix.apply(
               prefix,
-              () -> new OrganisationWriter(context.forFollowUp()).add(organisation.details()));
+              () ->
+                  new OrganisationWriter(context.forFollowUp())
+                      .addUnlessListed(organisation.details()));
       ids.add(id);
       context = context.reloaded();
       organisation

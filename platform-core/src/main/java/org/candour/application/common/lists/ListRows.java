@@ -82,6 +82,14 @@ public final class ListRows {
       return status.equals(JournalWriter.MISTAKE) || wasPassedOn();
     }
 
+    /** Returns words such as " (closed: opened by mistake)" for a case that was closed early. */
+    public String closureNote() {
+      if (!wasClosedEarly()) {
+        return "";
+      }
+      return wasPassedOn() ? " (closed: passed to another area)" : " (closed: opened by mistake)";
+    }
+
     /** Returns the date that a list shows: a missed deadline comes before an older target. */
     public Optional<Instant> listedDue() {
       return overdueFrom.or(() -> nextDue);

@@ -68,7 +68,7 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
 
   private static Saved apply(CommandContext context, OrganisationCommand command) {
     if (command instanceof OrganisationCommand.AddOrganisation add) {
-      String id = new OrganisationWriter(context).add(add.details());
+      String id = new OrganisationWriter(context).addUnlessListed(add.details());
       return new Saved(
           id,
           add.contact()

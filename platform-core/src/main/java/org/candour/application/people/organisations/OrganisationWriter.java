@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.OrganisationDetails;
+import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.request.CommandContext;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.people.PartnershipJournal;
@@ -13,6 +14,7 @@ import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.OrganisationEvent;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.WorkEmailAddress;
 
@@ -24,6 +26,24 @@ public record OrganisationWriter(CommandContext context) {
     String id = Directory.in(journal.entries()).nextId(context.caller().framework());
     PartnershipJournal.append(context, journal, List.of(toEvent(id, details, false)));
     return id;
+  }
+
+  /** Adds one that a user has typed, unless it seems to be listed under a variant of its name. */
+  public String addUnlessListed(OrganisationDetails details) {
+    String name = details.displayName();
+    for (Organisation listed : context.data().directory().all()) {
+      if (!Organisation.isSameName(listed.displayName(), name)
+          && Organisation.isVariantName(listed.displayName(), name)) {
+        throw RollbackException.refused(
+            Reason.input(
+                "location",
+                listed.displayName()
+                    + (listed.archived() ? " is archived in" : " is already in")
+                    + " the directory. If this is a different organisation, enter a town or"
+                    + " postcode that tells them apart."));
+      }
+    }
+    return add(details);
   }
 
   /** Adds the organisations that are not listed yet, and returns the id of each one given. */

@@ -243,4 +243,18 @@ class OrganisationsTest {
         .contains("schools")
         .doesNotContain(id);
   }
+
+  @Test
+  void is_not_added_under_a_variant_of_a_listed_name_without_a_location(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    unit.addSchool("St Bede's Primary School", "jo");
+
+    assertThat(refusedFields(unit.execute("ann", adding("St Bedes Primary", ""))))
+        .containsExactly("location");
+    done(unit.execute("ann", adding("St Bedes Primary", "Weir")));
+  }
+
+  private static OrganisationCommand adding(String name, String location) {
+    return new OrganisationCommand.AddOrganisation(school(name, location), Optional.empty(), false);
+  }
 }

@@ -132,6 +132,7 @@ record MemberReferralChannel(
                     row.reference(),
                     CaseHeader.url(caller, row.reference()),
                     LondonTime.format(row.received().day()),
+                    row.closureNote(),
                     row.found().equals(Optional.of(ListRows.Found.byRelative())),
                     CaseLinkControls.reasons(caller)))
         .toList();

@@ -216,7 +216,10 @@ public class ReceivedReferralController extends AbstractPageController {
         .map(
             row ->
                 Link.to(
-                    row.reference() + ", referred on " + LondonTime.format(row.received().day()),
+                    row.reference()
+                        + ", referred on "
+                        + LondonTime.format(row.received().day())
+                        + row.closureNote(),
                     CaseHeader.url(view.caller(), row.reference())))
         .toList();
   }

@@ -27,6 +27,7 @@ public record ReferralWarnings(
       String reference,
       String href,
       String when,
+      String closureNote,
       boolean sharesRelative,
       List<Option> linkReasons) {}
 }

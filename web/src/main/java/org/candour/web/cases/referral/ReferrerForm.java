@@ -128,6 +128,8 @@ record ReferrerForm(
       Referrer.missingOrganisation(details()).ifPresent(reasons::add);
     } else if (!isKnown(chosen())) {
       reasons.add(Reason.input("agency", "Select the agency making the referral"));
+    } else if (user.isEmpty() && standsForOrganisations(chosen())) {
+      Referrer.missingOrganisation(details()).ifPresent(reasons::add);
     }
     if (user.isEmpty()) {
       reasons.addAll(Referrer.missing(details()));
@@ -137,6 +139,12 @@ record ReferrerForm(
     return reasons.stream()
         .map(reason -> FieldError.of(reason, reason.field().orElse("")))
         .toList();
+  }
+
+  /** An agency such as "Schools and colleges" does not say which of them is referring. */
+  private boolean standsForOrganisations(String id) {
+    return framework.agencies().values().stream()
+        .anyMatch(agency -> agency.parent().equals(Optional.of(id)));
   }
 
   /**
