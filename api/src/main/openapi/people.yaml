@@ -758,8 +758,8 @@ components:
         Ends an appointment. Without `until`, its permissions end immediately, even with a valid token, although the
         appointment still counts for that day. With `until`, that is the last day (inclusive).
 
-        If `because` is `left`, the person's other appointments for the same agency end with it, and any that would start
-        later is withdrawn. If one of them cannot be ended, none is.
+        If `because` is `left` and `otherRoles` is true, the person's other appointments for the same agency end with it, and
+        any that would start later is withdrawn. If one of them cannot be ended, none is.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -770,6 +770,7 @@ components:
             until: { $ref: "#/components/schemas/GivenDay" }
             because: { $ref: "#/components/schemas/EndedBecause" }
             reason: { type: string, maxLength: 20000 }
+            otherRoles: { type: boolean, description: "Only if `because` is `left`. The default is false, which ends this appointment alone." }
     WithdrawAppointment:
       description: |
         Withdraws a mistaken appointment, or the end of one, by the sequence number of its entry. A withdrawn

@@ -90,7 +90,8 @@ public final class Commands {
         appointment,
         Optional.empty(),
         AppointmentEvent.AppointmentEnded.Because.LEFT,
-        Optional.empty());
+        Optional.empty(),
+        Optional.of(true));
   }
 
   public static FamilyCommand.AddRelative addRelative(String name, String relationship) {

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.view.ErasureCommandParser;
@@ -142,11 +143,17 @@ public final class PeopleCommandParser {
   }
 
   private static PeopleCommand end(JsonRequest json) {
-    return new AppointmentCommand.EndAppointment(
-        json.text("appointment"),
-        json.optionalDay("until"),
-        json.oneOf("because", REASONS, Because.OTHER),
-        json.optionalNarrative("reason"));
+    AppointmentCommand.EndAppointment command =
+        new AppointmentCommand.EndAppointment(
+            json.text("appointment"),
+            json.optionalDay("until"),
+            json.oneOf("because", REASONS, Because.OTHER),
+            json.optionalNarrative("reason"),
+            json.optionalFlag("otherRoles").filter(asked -> asked));
+    if (command.otherRoles().isPresent() && command.because() != Because.LEFT) {
+      throw InvalidRequestException.of("otherRoles", "Send this only if “because” is “left”.");
+    }
+    return command;
   }
 
   private static PeopleCommand withdraw(JsonRequest json) {

@@ -25,11 +25,12 @@ public record Leaving(
     PersonId person, String agency, Optional<LocalDate> lastDay, Optional<String> reason) {
   private static final String NEVER_STARTED = "They left the organisation before it started.";
 
-  /** Returns the leaving that a command records, if its reason is that the person has left. */
+  /** Returns the leaving that a command records, if it asks to end all of a leaver's roles. */
   static Optional<Leaving> in(EndAppointment command, Roster roster) {
     return roster
         .appointment(command.appointment())
         .map(AppointmentStatus::appointment)
+        .filter(held -> command.otherRoles().orElse(false))
         .filter(held -> command.because() == Because.LEFT && !isCommission(held))
         .map(held -> new Leaving(held.person(), held.agency(), command.until(), command.reason()));
   }

@@ -82,7 +82,9 @@ class LeavingTest {
               .orElseThrow()
               .id();
       return execute(
-          by, new AppointmentCommand.EndAppointment(id, until, because, Optional.empty()));
+          by,
+          new AppointmentCommand.EndAppointment(
+              id, until, because, Optional.empty(), Optional.of(true)));
     }
   }
 
@@ -123,5 +125,22 @@ class LeavingTest {
     assertThat(unit.end("ann", ANN, "manager", Optional.empty(), Because.LEFT))
         .isInstanceOf(Outcome.Refused.class);
     assertThat(unit.roles(ANN, 0)).hasSize(2);
+  }
+
+  @Test
+  void leaves_the_others_unless_it_asks_to_end_them(TestStore db) {
+    Unit unit = Unit.on(db);
+    String director =
+        unit.roles(BO, 0)
+            .filter(role -> role.appointment().holding().equals(new HoldsPost("director")))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    done(
+        unit.execute(
+            "ann",
+            new AppointmentCommand.EndAppointment(
+                director, Optional.empty(), Because.LEFT, Optional.empty())));
+    assertThat(unit.posts(BO, 0)).containsExactlyInAnyOrder("manager", "nurse");
   }
 }

@@ -94,7 +94,11 @@ record EndAppointmentForm(AppointmentStatus status, PeopleView view, Caller call
 
   AppointmentCommand.EndAppointment command(FormData data) {
     return new AppointmentCommand.EndAppointment(
-        status.id(), UNTIL.find(data), BECAUSE.get(data), REASON.find(data));
+        status.id(),
+        UNTIL.find(data),
+        BECAUSE.get(data),
+        REASON.find(data),
+        Optional.of(true).filter(all -> BECAUSE.get(data) == Because.LEFT));
   }
 
   String nextUrl() {

@@ -32,6 +32,7 @@ public sealed interface AppointmentCommand extends PeopleCommand {
    *
    * @param until the last day, inclusive; if empty, it ends immediately
    * @param reason an optional explanation
+   * @param otherRoles true if a leaver's other roles for the organisation end with it
    */
   @Stored("EndAppointment")
   @CommandLabel("End an appointment")
@@ -39,8 +40,19 @@ public sealed interface AppointmentCommand extends PeopleCommand {
       String appointment,
       Optional<LocalDate> until,
       AppointmentEnded.Because because,
-      Optional<String> reason)
-      implements AppointmentCommand {}
+      Optional<String> reason,
+      Optional<Boolean> otherRoles)
+      implements AppointmentCommand {
+
+    /** Creates the command that ends only this appointment. */
+    public EndAppointment(
+        String appointment,
+        Optional<LocalDate> until,
+        AppointmentEnded.Because because,
+        Optional<String> reason) {
+      this(appointment, until, because, reason, Optional.empty());
+    }
+  }
 
   /** Withdraws an incorrect appointment entry, identified by its sequence number. */
   @Stored("WithdrawAppointment")

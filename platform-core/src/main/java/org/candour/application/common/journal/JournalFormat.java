@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.ContactCommand;
@@ -176,6 +177,7 @@ public final class JournalFormat {
             .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
             .addMixIn(PublicReferralCommand.ContactWarning.class, ContactWarningMixin.class)
             .addMixIn(ReturnRequestCommand.RequestReturns.class, RequestReturnsMixin.class)
+            .addMixIn(AppointmentCommand.EndAppointment.class, EndAppointmentMixin.class)
             .addMixIn(ContactCommand.RecordContact.class, RecordContactMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
@@ -402,6 +404,11 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> type();
+  }
+
+  interface EndAppointmentMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Boolean> otherRoles();
   }
 
   interface RecordContactMixin {
