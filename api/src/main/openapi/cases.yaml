@@ -4138,6 +4138,8 @@ components:
       x-record: org.candour.api.cases.files.AttachmentResponse
       properties:
         file: { description: The file's id. }
+        sentBy: { description: "Who sent the referral, uploaded return or reply that brought the file. Absent if the file was attached by itself." }
+        sentOn: { description: "The date of that referral, return or reply." }
         place: { description: "The sequence number of the entry that attached the file. To erase the file, erase that entry's `file` answer." }
         unreadable: { description: "True if the service could not read the file's text, and otherwise absent. The file can still be downloaded." }
         hiddenContent: { description: "What the file holds and does not show. Absent if there is nothing, or if the file has yet to be inspected." }
@@ -4192,6 +4194,7 @@ components:
       x-record: org.candour.api.cases.questions.QuestionsResponse$QuestionResponse
       properties:
         step: { description: The step of the return that it is about. }
+        missedOn: { description: "The first due date that had already passed when it was changed. Absent if there is none." }
         status: { description: "`lapsed` means that the case ended without a reply. One can still be sent." }
     AgencySearchChange:
       x-record: org.candour.api.cases.questions.QuestionsResponse$ChangeResponse
@@ -4215,7 +4218,8 @@ components:
       required: [do]
       additionalProperties: false
       properties:
-        do: { type: string, enum: [reply, restrict, chase, withdraw] }
+        do: { type: string, enum: [reply, restrict, chase, change-date, withdraw] }
+        dueOn: { type: string, format: date, description: "Required for `change-date`. The agency is emailed, as it is for `withdraw`." }
         text: { type: string, maxLength: 20000, description: "The reply. It is optional if `holdsInformation` is false, or is true and there is a file." }
         holdsInformation: { type: boolean, description: "Required if the question's cause is `correction` or `search`, or the agency sent a nil return. Only false confirms a nil return." }
         givenBy: { type: string, description: "Who gave the reply, if the business unit records it." }

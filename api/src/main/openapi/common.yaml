@@ -623,6 +623,7 @@ components:
             - agency-question-chased
             - agency-question-replied
             - agency-question-withdrawn
+            - agency-question-redated
             - invitee-joined
             - case-linked
             - case-unlinked

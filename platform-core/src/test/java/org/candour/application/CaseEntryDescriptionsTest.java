@@ -269,6 +269,7 @@ class CaseEntryDescriptionsTest {
       161 Parallel proceedings updated
       162 Referral taken on by the business unit
       163 Target set: What happens next | 23 March 2026.
+      164 Date of a question changed | Northshire Police: the question in entry 4. The reply is now due by 9 April 2026.
       """;
 
   private static List<JournalEvent> events() {
@@ -520,7 +521,9 @@ class CaseEntryDescriptionsTest {
         new ContactEvent.ContactResumed(),
         new ProceedingsEvent.ProceedingsUpdated(Map.of()),
         new ReviewEvent.ReferralTakenOn(),
-        new TargetEvent.TargetSet("r1", "what-next", Optional.of(LocalDate.of(2026, 3, 23))));
+        new TargetEvent.TargetSet("r1", "what-next", Optional.of(LocalDate.of(2026, 3, 23))),
+        new QuestionEvent.QuestionRedated(
+            "review-1", "returns", "police", 4, LocalDate.of(2026, 4, 9)));
   }
 
   private static Sitting sitting() {

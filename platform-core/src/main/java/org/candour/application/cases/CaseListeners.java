@@ -8,6 +8,7 @@ import org.candour.application.common.request.CommandContext;
 import org.candour.application.messaging.mail.AssignmentNotifier;
 import org.candour.application.messaging.mail.LearningNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.RequestChangeNotifier;
 import org.candour.application.messaging.mail.ReturnNotifier;
 import org.candour.application.people.webhooks.WebhookEnqueuer;
 import org.candour.domain.journal.JournalEntry;
@@ -36,6 +37,9 @@ final class CaseListeners {
           (context, update) ->
               ReturnNotifier.enqueue(
                   context, update.caseId(), update.appended(), update.journal(), update.after()),
+          (context, update) ->
+              new RequestChangeNotifier(MailEnqueuer.of(context.request()), update.caseId())
+                  .enqueue(update.appended(), update.journal(), update.derived()),
           (context, update) ->
               new LearningNotifier(MailEnqueuer.of(context.request()))
                   .enqueue(update.caseId(), update.appended(), update.journal()),

@@ -299,4 +299,18 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
                         !paperStatus.against().isEmpty(),
                         row.id()));
   }
+
+  /**
+   * Returns who must be told if the case is closed as a mistake. Only the business unit may ask.
+   */
+  public Optional<AgenciesToTell> agenciesToTell(
+      TenantUser user, String reference, boolean sendsEmail) {
+    return queries.ofCase(
+        user,
+        reference,
+        (request, opened) ->
+            request.caller().inBusinessUnit() && opened.undeclared().isEmpty()
+                ? Optional.of(AgenciesToTell.of(request, opened, sendsEmail))
+                : Optional.empty());
+  }
 }

@@ -104,6 +104,11 @@ public sealed interface QuestionEvent extends JournalEvent {
   record QuestionChased(String review, String step, String agency, long question)
       implements QuestionEvent {}
 
+  /** A question was given another due date. */
+  @Stored("agency-question-redated")
+  record QuestionRedated(String review, String step, String agency, long question, LocalDate dueOn)
+      implements QuestionEvent {}
+
   /** A question no longer needs a reply. */
   @Stored("agency-question-withdrawn")
   record QuestionWithdrawn(String review, String step, String agency, long question)

@@ -294,6 +294,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(PublicationEvent.ReleaseWithdrawn.class, REVIEW, RELEASED, MAY_QUOTE);
     row(QuestionEvent.QuestionAsked.class, TASK, CONFINED, MAY_QUOTE);
     row(QuestionEvent.QuestionChased.class, TASK, NO_TEXT, ORIGINAL);
+    row(QuestionEvent.QuestionRedated.class, TASK, NO_TEXT, ORIGINAL);
     row(QuestionEvent.QuestionReplied.class, TASK, CONFINED, ORIGINAL);
     row(QuestionEvent.QuestionWithdrawn.class, TASK, NO_TEXT, ORIGINAL);
     row(ReportEvent.ReportFiguresFrozen.class, REVIEW, RELEASED, MAY_QUOTE);

@@ -1,5 +1,6 @@
 package org.candour.engine.assessment;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +24,15 @@ import org.candour.engine.validation.KnownEntry;
  * A question to one agency about its return. Every page and response takes its status from here.
  *
  * @param entry the entry that asked it
+ * @param dueOn its date after any change
+ * @param missed the first due date that had already passed when it was changed
  */
-public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Status status) {
+public record AgencyQuestion(
+    KnownEntry entry,
+    Optional<KnownEntry> reply,
+    Status status,
+    LocalDate dueOn,
+    Optional<LocalDate> missed) {
   /** The status of a question, most urgent first. */
   public enum Status {
     LATE,
@@ -61,9 +69,7 @@ public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Statu
     for (KnownEntry known : entries) {
       if (known.event() instanceof QuestionAsked asked) {
         boolean lapsed = hasEnded(assessment) || setAside.isMistake(asked.review());
-        boolean late = DueDates.hasPassed(LondonTime.endOf(asked.dueOn()), assessment.about());
-        Status unanswered = late ? Status.LATE : Status.DUE;
-        questions.add(read(known, entries, lapsed ? Status.LAPSED : unanswered));
+        questions.add(read(known, entries, lapsed, assessment.about()));
       }
     }
     return questions;
@@ -87,20 +93,30 @@ public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Statu
   }
 
   private static AgencyQuestion read(
-      KnownEntry asked, List<KnownEntry> entries, Status unanswered) {
+      KnownEntry asked, List<KnownEntry> entries, boolean lapsed, Instant now) {
     Optional<KnownEntry> reply = Optional.empty();
-    Status status = unanswered;
+    Optional<Status> ended = Optional.of(Status.LAPSED).filter(status -> lapsed);
+    LocalDate due = ((QuestionAsked) asked.event()).dueOn();
+    Optional<LocalDate> missed = Optional.empty();
     for (KnownEntry known : entries) {
       if (known.event() instanceof QuestionReplied replied
           && replied.question() == asked.sequence()) {
         reply = Optional.of(known);
-        status = Status.REPLIED;
+        ended = Optional.of(Status.REPLIED);
       } else if (known.event() instanceof QuestionWithdrawn withdrawal
           && withdrawal.question() == asked.sequence()) {
-        status = Status.WITHDRAWN;
+        ended = Optional.of(Status.WITHDRAWN);
+      } else if (known.event() instanceof QuestionEvent.QuestionRedated change
+          && change.question() == asked.sequence()) {
+        if (missed.isEmpty() && DueDates.hasPassed(due, known.happened().day())) {
+          missed = Optional.of(due);
+        }
+        due = change.dueOn();
       }
     }
-    return new AgencyQuestion(asked, reply, status);
+    boolean late = DueDates.hasPassed(LondonTime.endOf(due), now);
+    return new AgencyQuestion(
+        asked, reply, ended.orElse(late ? Status.LATE : Status.DUE), due, missed);
   }
 
   public long id() {
@@ -113,10 +129,6 @@ public record AgencyQuestion(KnownEntry entry, Optional<KnownEntry> reply, Statu
 
   public String agency() {
     return asked().agency();
-  }
-
-  public LocalDate dueOn() {
-    return asked().dueOn();
   }
 
   public QuestionEvent.Cause cause() {

@@ -15,8 +15,11 @@ import org.candour.engine.assessment.QuestionAskers;
 import org.candour.engine.validation.NarrativeCheck;
 import org.candour.engine.validation.ValidationResult;
 
-/** Validates asking an agency a question, and replying to, chasing or withdrawing one. */
+/** Validates asking an agency a question, and replying to, chasing, changing or withdrawing one. */
 record QuestionValidator(CaseContext context, ValidationResult result) {
+  private static final Reason PAST_DATE =
+      Reason.input("dueOn", "Enter today’s date or a later one.");
+
   void validate(QuestionEvent event) {
     if (event instanceof QuestionAsked asked) {
       validateQuestion(asked);
@@ -28,6 +31,20 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
           .ifPresent(question -> result.addViolation(AgencyQuestion.ENDED));
     } else if (event instanceof QuestionWithdrawn withdrawn && requireAsker()) {
       requireAwaited(event, withdrawn.question());
+    } else if (event instanceof QuestionEvent.QuestionRedated change && requireAsker()) {
+      requireAwaited(event, change.question())
+          .ifPresent(question -> validateDate(change, question));
+    }
+  }
+
+  private void validateDate(QuestionEvent.QuestionRedated change, AgencyQuestion question) {
+    if (!question.status().isOwed()) {
+      result.addViolation(AgencyQuestion.ENDED);
+    } else if (change.dueOn().isBefore(context.authority().day())) {
+      result.addViolation(PAST_DATE);
+    } else if (change.dueOn().equals(question.dueOn())) {
+      result.addViolation(
+          Reason.input("dueOn", "The reply is already due on that date. Enter a different one."));
     }
   }
 
@@ -52,7 +69,7 @@ record QuestionValidator(CaseContext context, ValidationResult result) {
                   : "Select only agencies that have been asked for a return."));
     }
     if (asked.dueOn().isBefore(context.authority().day())) {
-      result.addViolation(Reason.input("dueOn", "Enter today’s date or a later one."));
+      result.addViolation(PAST_DATE);
     }
     result.addViolation(
         asked.cause().isSearch()

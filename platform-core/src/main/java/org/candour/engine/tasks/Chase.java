@@ -44,6 +44,14 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
     return chases;
   }
 
+  /** Whether an event is a reminder that a person sent, and not a call. */
+  public static boolean isReminder(JournalEvent event) {
+    return (event instanceof LogEvent.TaskChased chased && !chased.called())
+        || (event instanceof AgencyEvent.AgenciesAsked asked && asked.again())
+        || event instanceof QuestionEvent.QuestionChased
+        || event instanceof ActionPlanEvent.ActionsReminded;
+  }
+
   /** A chase goes with its call, if that is withdrawn. */
   private static Stream<String> tasksOf(JournalEvent event, Journal journal, ActionPlan plan) {
     if (event instanceof LogEvent.TaskChased chased) {

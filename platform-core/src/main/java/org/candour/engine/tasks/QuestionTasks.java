@@ -21,7 +21,8 @@ public final class QuestionTasks {
         .toList();
   }
 
-  private static Task task(AgencyQuestion question, CaseFile caseFile) {
+  /** Returns the task of replying, whether or not the reply is still owed. */
+  public static Task task(AgencyQuestion question, CaseFile caseFile) {
     String agency =
         caseFile
             .frameworks()

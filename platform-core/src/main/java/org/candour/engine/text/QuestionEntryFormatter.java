@@ -17,6 +17,14 @@ record QuestionEntryFormatter(CaseNames names) {
     if (event instanceof QuestionEvent.QuestionChased chased) {
       return EntryText.of("Agency reminded of a question", about(agency, chased.question()));
     }
+    if (event instanceof QuestionEvent.QuestionRedated change) {
+      return EntryText.of(
+          "Date of a question changed",
+          about(agency, change.question())
+              + " The reply is now due by "
+              + LondonTime.format(change.dueOn())
+              + ".");
+    }
     return EntryText.of(
         "Question withdrawn", about(agency, ((QuestionEvent.QuestionWithdrawn) event).question()));
   }

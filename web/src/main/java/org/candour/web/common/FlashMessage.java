@@ -240,7 +240,12 @@ public enum FlashMessage {
       "Each agency now has a task to search again. For one that does not sign in, open its question below to download a letter."),
   QUESTION_REPLIED("The reply has been added to the return."),
   QUESTION_CHASED("The reminder has been recorded."),
-  QUESTION_WITHDRAWN("The question has been withdrawn."),
+  QUESTION_WITHDRAWN("The question has been withdrawn. We are emailing the agency."),
+  QUESTION_WITHDRAWN_UNTOLD(
+      "The question has been withdrawn. The agency named below was not emailed, so tell it yourself."),
+  QUESTION_REDATED("The date has been changed. We are emailing the agency."),
+  QUESTION_REDATED_UNTOLD(
+      "The date has been changed. The agency named below was not emailed, so tell it yourself."),
   RETURN_RESTRICTED("The restrictions have been saved."),
   NIL_RETURN_RECORDED("The nil return has been recorded."),
   PROPOSAL_SENT("Your request has been passed to the business unit. Its answer will appear here."),

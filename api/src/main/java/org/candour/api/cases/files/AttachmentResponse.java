@@ -1,9 +1,11 @@
 package org.candour.api.cases.files;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.files.FileOrigin;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.read.text.HiddenKind;
 import org.candour.domain.journal.ReviewStepKey;
@@ -31,6 +33,8 @@ public record AttachmentResponse(
     Optional<String> agency,
     String by,
     Instant attached,
+    Optional<String> sentBy,
+    Optional<LocalDate> sentOn,
     List<AttachmentResponse> earlier)
     implements JsonResponse {
 
@@ -59,6 +63,8 @@ public record AttachmentResponse(
         view.agency(),
         view.by(),
         view.attached(),
+        view.origin().map(FileOrigin::sender),
+        view.origin().map(FileOrigin::day),
         view.earlier().stream().map(AttachmentResponse::of).toList());
   }
 }

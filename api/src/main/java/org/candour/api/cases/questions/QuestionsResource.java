@@ -45,6 +45,7 @@ public class QuestionsResource extends AbstractResource {
     REPLY,
     RESTRICT,
     CHASE,
+    CHANGE_DATE,
     WITHDRAW
   }
 
@@ -93,6 +94,7 @@ public class QuestionsResource extends AbstractResource {
           case RESTRICT ->
               new QuestionCommand.RestrictReply(id, json.optionalFlag("restricted").orElse(true));
           case CHASE -> new QuestionCommand.ChaseQuestion(id);
+          case CHANGE_DATE -> new QuestionCommand.ChangeQuestionDate(id, json.day("dueOn"));
           case WITHDRAW -> new QuestionCommand.WithdrawQuestion(id);
         });
   }

@@ -32,6 +32,7 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
       Optional<String> text,
       LocalDate askedOn,
       LocalDate dueOn,
+      Optional<LocalDate> missedOn,
       AgencyQuestion.Status status,
       Optional<ReplyResponse> reply,
       Optional<List<ChangeResponse>> changes) {}
@@ -79,6 +80,7 @@ public record QuestionsResponse(List<QuestionResponse> questions, List<String> a
         question.text(),
         question.askedOn(),
         question.dueOn(),
+        question.missed(),
         question.status(),
         question
             .reply()

@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,13 @@ import java.util.Set;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.application.cases.AgenciesToTell;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.questions.QuestionService;
+import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.FamilyCommand;
@@ -42,14 +47,18 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.messaging.mail.MailItem;
+import org.candour.application.work.log.LogService;
 import org.candour.deploy.demo.DemoFixture;
 import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyQuestion.Status;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.tasks.Task;
 import org.candour.proof.ByteString;
@@ -419,5 +428,128 @@ class AgencyQuestionTest {
     return type.cast(
         Proxy.newProxyInstance(
             type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answer));
+  }
+
+  /** Returns each matter that is now emailed, after the name of its recipient. */
+  private List<String> allMail() {
+    demo.advance(Duration.ofMinutes(10));
+    return demo.mail(MK).stream()
+        .flatMap(mail -> mail.items().stream().map(item -> mail.person().value() + " " + item))
+        .toList();
+  }
+
+  @Test
+  void tells_only_its_agency_that_it_is_withdrawn() throws IOException {
+    long id = ask("tvp");
+    allMail();
+
+    page(REVIEWER, id).send(FormData.empty().with("do", "withdraw"));
+
+    assertThat(allMail())
+        .isNotEmpty()
+        .anyMatch(line -> line.startsWith(OFFICER.person().value()))
+        .noneMatch(line -> line.startsWith(NURSE.person().value()) || line.contains(QUESTION))
+        .allMatch(line -> line.contains("We have withdrawn our question"));
+  }
+
+  @Test
+  void has_its_date_changed_on_its_page_and_still_shows_a_date_that_was_missed()
+      throws IOException {
+    long id = ask("tvp");
+    LocalDate first = seenBy(REVIEWER).find(id).orElseThrow().dueOn();
+    FormData change = FormData.empty().with("do", "change-date");
+    assertThat(html(page(REVIEWER, id).send(change.with("dueOn", first.minusDays(8)))))
+        .contains("date or a later one");
+    assertThat(html(page(OFFICER, id).send(change.with("dueOn", first.plusDays(1)))))
+        .contains("Only the reviewer");
+    allMail();
+
+    page(REVIEWER, id).send(change.with("dueOn", first.plusDays(1)));
+    assertThat(allMail())
+        .filteredOn(line -> line.startsWith(OFFICER.person().value()))
+        .singleElement()
+        .asString()
+        .contains("We have changed the date", first.plusDays(1).getDayOfMonth() + " ")
+        .doesNotContain(QUESTION);
+    assertThat(html(page(MANAGER, id).show())).doesNotContain("missed the due date");
+
+    demo.advance(Duration.ofDays(10));
+    page(MANAGER, id).send(change.with("dueOn", first.plusDays(14)));
+    assertThat(seenBy(OFFICER).find(id).map(AgencyQuestion::dueOn)).contains(first.plusDays(14));
+    assertThat(seenBy(OFFICER).find(id).map(AgencyQuestion::status)).contains(Status.DUE);
+    done(attempt(OFFICER, reply(id, false)));
+    assertThat(html(page(MANAGER, id).show()))
+        .contains("missed the due date of " + LondonTime.format(first.plusDays(1)))
+        .doesNotContain("Change the date");
+  }
+
+  @Test
+  void shows_a_replys_file_with_the_reply_and_not_with_the_return() throws IOException {
+    long id = ask("cnwl");
+    CaseQuestions own = seenBy(MANAGER);
+    var letter = new IncomingFile("Call log.txt", new ByteArrayInputStream(new byte[] {'a'}));
+    String upload = done(service.upload(own, own.find(id).orElseThrow(), letter)).token();
+    done(
+        attempt(
+            MANAGER,
+            new ReplyToQuestion(
+                id, REPLY, List.of(upload), false, Optional.of("Nia Okoro"), Optional.empty())));
+
+    CaseQuestions after = seenBy(MANAGER);
+    CaseView view = after.view();
+    List<FileView> files =
+        demo.read(MANAGER, request -> FileView.attachedBy(request, view.id(), view.history()));
+    assertThat(QuestionCard.of(after, after.find(id).orElseThrow()).toString())
+        .contains("Call log.txt", "Given by Nia Okoro");
+    assertThat(AgencyReturn.in(view.assessment()))
+        .flatMap(sent -> ReceivedReturn.of(view, sent, files).stream().toList())
+        .flatMap(ReceivedReturn::files)
+        .extracting(FileView::name)
+        .doesNotContain("Call log.txt");
+    assertThat(files.get(0).provenance())
+        .isEqualTo("Sent by Nia Okoro on " + LondonTime.format(demo.clock.today()));
+  }
+
+  @Test
+  void has_a_reminder_shown_in_the_log_of_the_business_unit_alone() {
+    done(attempt(MANAGER, new ChaseQuestion(ask("tvp"))));
+    LogService logs = new LogService(demo.store, demo.cache, demo.clock, TestNode.STORAGE);
+
+    assertThat(logs.view(MANAGER, reference).orElseThrow().reminders())
+        .anyMatch(known -> known.event() instanceof QuestionEvent.QuestionChased);
+    assertThat(logs.view(REVIEWER, reference).orElseThrow().reminders()).isEmpty();
+  }
+
+  @Test
+  void is_called_off_by_email_when_the_case_is_closed_as_a_mistake() {
+    done(attempt(NURSE, reply(ask("cnwl"), false)));
+    ask("tvp");
+    allMail();
+    ask("cnwl");
+    AgenciesToTell agencies =
+        demo.casework.cases().agenciesToTell(MANAGER, reference, true).orElseThrow();
+    assertThat(agencies.emailed()).contains("Thames Valley Police");
+    assertThat(agencies.notEmailed()).isNotEmpty().doesNotContain("Thames Valley Police");
+    assertThat(
+            demo.casework
+                .cases()
+                .agenciesToTell(MANAGER, reference, false)
+                .orElseThrow()
+                .notEmailed())
+        .contains("Thames Valley Police");
+    assertThat(demo.casework.cases().agenciesToTell(OFFICER, reference, true)).isEmpty();
+
+    demo.onCase(
+        MANAGER,
+        reference,
+        new ReviewCommand.VoidCase(Optional.empty(), "Wrong child, Zelda Quorn."),
+        because("It was decided in error."));
+
+    assertThat(allMail())
+        .filteredOn(line -> line.contains("No longer needed"))
+        .anyMatch(line -> line.startsWith(OFFICER.person().value()))
+        .noneMatch(line -> line.startsWith(NURSE.person().value()))
+        .noneMatch(line -> line.contains("Quorn") || line.contains("mistake"));
+    assertThat(demo.view(OFFICER, reference).assessment().closure()).isPresent();
   }
 }

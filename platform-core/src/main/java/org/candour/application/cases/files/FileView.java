@@ -22,6 +22,7 @@ import org.candour.domain.journal.LogEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -37,6 +38,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param unreadable whether the service could not read its text; it can still be downloaded
  * @param hidden what it hides, and whether the user gets the original
  * @param earlier the previous versions, newest first
+ * @param origin what brought it; empty if it was attached by itself
  */
 public record FileView(
     long sequence,
@@ -50,7 +52,8 @@ public record FileView(
     State state,
     boolean unreadable,
     FileConcealment hidden,
-    List<FileView> earlier) {
+    List<FileView> earlier,
+    Optional<FileOrigin> origin) {
 
   private static final String RESTRICTED = "RESTRICTED - ";
 
@@ -70,7 +73,19 @@ public record FileView(
 
   public FileView named(String other) {
     return new FileView(
-        sequence, file, of, agency, other, hash, by, attached, state, unreadable, hidden, earlier);
+        sequence,
+        file,
+        of,
+        agency,
+        other,
+        hash,
+        by,
+        attached,
+        state,
+        unreadable,
+        hidden,
+        earlier,
+        origin);
   }
 
   /**
@@ -79,12 +94,48 @@ public record FileView(
   public FileView forOutsider() {
     FileConcealment covered = new FileConcealment(hidden.kinds(), false, false);
     return new FileView(
-        sequence, file, of, agency, name, hash, by, attached, state, unreadable, covered, earlier);
+        sequence,
+        file,
+        of,
+        agency,
+        name,
+        hash,
+        by,
+        attached,
+        state,
+        unreadable,
+        covered,
+        earlier,
+        origin);
+  }
+
+  private FileView withOrigins(Map<Long, FileOrigin> origins) {
+    return new FileView(
+        sequence,
+        file,
+        of,
+        agency,
+        name,
+        hash,
+        by,
+        attached,
+        state,
+        unreadable,
+        hidden,
+        earlier.stream().map(version -> version.withOrigins(origins)).toList(),
+        Optional.ofNullable(origins.get(sequence)));
+  }
+
+  /** Says who sent it and when, or else who attached it, without a full stop. */
+  public String provenance() {
+    return origin
+        .map(from -> "Sent by " + from.sender() + " on " + LondonTime.format(from.day()))
+        .orElseGet(() -> "Attached by " + by + ", " + LondonTime.format(attached));
   }
 
   FileView asUnreadable() {
     return new FileView(
-        sequence, file, of, agency, name, hash, by, attached, state, true, hidden, earlier);
+        sequence, file, of, agency, name, hash, by, attached, state, true, hidden, earlier, origin);
   }
 
   FileView hiding(Set<HiddenKind> kinds) {
@@ -100,7 +151,8 @@ public record FileView(
         state,
         unreadable,
         hidden.with(kinds),
-        earlier);
+        earlier,
+        origin);
   }
 
   /** Marks whichever of this and its earlier versions are drafts. */
@@ -117,7 +169,8 @@ public record FileView(
         state,
         unreadable,
         isDraft.test(this) ? hidden.inDraft() : hidden,
-        earlier.stream().map(version -> version.withDrafts(isDraft)).toList());
+        earlier.stream().map(version -> version.withDrafts(isDraft)).toList(),
+        origin);
   }
 
   /** Returns the version that was the newest at an instant, or empty if there was none yet. */
@@ -149,9 +202,12 @@ public record FileView(
             .filter(known -> (known.event() instanceof LogEvent) == ofLog)
             .collect(Collectors.toMap(KnownEntry::sequence, known -> known));
     Set<Long> restricted = RestrictedContent.in(journal).sequences();
+    Map<Long, FileOrigin> origins =
+        validEntries.isEmpty() || ofLog ? Map.of() : FileOrigin.in(Journal.of(journal), request);
     return current(validEntries.values().stream()).stream()
         .sorted((a, b) -> Long.compare(b.sequence(), a.sequence()))
         .map(known -> of(known, rows, request, earlier(known, validEntries, rows, request)))
+        .map(file -> file.withOrigins(origins))
         .map(file -> restricted.contains(file.sequence()) ? file.markedRestricted() : file)
         .toList();
   }
@@ -186,7 +242,8 @@ public record FileView(
         state,
         unreadable,
         hidden,
-        earlier.stream().map(FileView::markedRestricted).toList());
+        earlier.stream().map(FileView::markedRestricted).toList(),
+        origin);
   }
 
   private static AttachedFile file(KnownEntry known) {
@@ -233,7 +290,7 @@ public record FileView(
         inCase.flatMap(FileAttached::agency),
         known.event().textOf(AttachedFile.NAME),
         known.event().textOf(AttachedFile.HASH),
-        fromReferrer ? "the referrer" : PersonNames.nameOf(request.data().names(), sender),
+        fromReferrer ? FileOrigin.REFERRER : PersonNames.nameOf(request.data().names(), sender),
         known.entry().metadata().recorded(),
         state(row),
         row.filter(FileRow::unreadable).isPresent(),
@@ -241,7 +298,8 @@ public record FileView(
             row,
             request.caller().inBusinessUnit()
                 || (!fromReferrer && sender.equals(request.person()))),
-        earlier);
+        earlier,
+        Optional.empty());
   }
 
   static State state(Optional<FileRow> row) {

@@ -228,6 +228,7 @@ public record ReferralFileStore(PartnershipId partnership, Store store, FileStor
         FileView.state(row),
         false,
         FileConcealment.of(row, request.caller().inBusinessUnit()),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

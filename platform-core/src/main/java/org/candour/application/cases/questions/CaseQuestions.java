@@ -158,6 +158,10 @@ public record CaseQuestions(
     return manages && question.status().isOwed();
   }
 
+  public boolean canChangeDate(AgencyQuestion question) {
+    return manages && question.status().isOwed();
+  }
+
   public boolean canWithdraw(AgencyQuestion question) {
     return manages && question.awaitsReply() && view.assessment().closure().isEmpty();
   }

@@ -68,6 +68,17 @@ record QuestionCommandHandler(CommandContext context, RequestContext.OpenedCase 
               new QuestionEvent.QuestionChased(
                   asked.review(), asked.step(), asked.agency(), chase.question())));
     }
+    if (command instanceof QuestionCommand.ChangeQuestionDate change) {
+      QuestionAsked asked = require(questions, change.question()).asked();
+      return append(
+          List.of(
+              new QuestionEvent.QuestionRedated(
+                  asked.review(),
+                  asked.step(),
+                  asked.agency(),
+                  change.question(),
+                  change.dueOn())));
+    }
     long id = ((QuestionCommand.WithdrawQuestion) command).question();
     QuestionAsked asked = require(questions, id).asked();
     return append(

@@ -22,6 +22,8 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Store;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.RequestChangeNotifier;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.AgencyQuestion;
 
@@ -73,6 +75,23 @@ public class QuestionService {
       held.ifPresent(from -> files.forEach(from::index));
     }
     return outcome;
+  }
+
+  /** Whether anyone at a question's agency can be emailed that it has changed. */
+  public boolean reachesAgency(TenantUser user, String reference, long id) {
+    return queries
+        .ofCase(
+            user,
+            reference,
+            (request, opened) ->
+                read(request, opened)
+                    .find(id)
+                    .map(
+                        question ->
+                            new RequestChangeNotifier(MailEnqueuer.of(request), opened.row().id())
+                                .ofQuestion(question, opened.caseFile(), opened.assessment())))
+        .filter(recipients -> !recipients.isEmpty())
+        .isPresent();
   }
 
   /** Holds a file for a reply. It joins the case only when the reply is sent. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.document.write.pdf.GeneratedPaper;
@@ -23,6 +24,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.UploadedReturn;
 import org.candour.engine.family.SeenSubjects;
@@ -100,10 +102,7 @@ public record ReceivedReturn(
   public static Optional<ReceivedReturn> of(CaseView view, AgencyReturn of, List<FileView> files) {
     Journal journal = Journal.of(view.history());
     Set<Long> attached =
-        of.entries(journal)
-            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
-            .map(KnownEntry::sequence)
-            .collect(Collectors.toSet());
+        attachments(of, journal).map(KnownEntry::sequence).collect(Collectors.toSet());
     return of.submission(journal)
         .map(
             entry ->
@@ -122,8 +121,7 @@ public record ReceivedReturn(
   static ReceivedReturn earlier(
       CaseView view, AgencyReturn of, KnownEntry entry, List<FileView> files) {
     Set<Long> attached =
-        of.entries(Journal.of(view.history()))
-            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+        attachments(of, Journal.of(view.history()))
             .filter(
                 known ->
                     !known
@@ -139,6 +137,23 @@ public record ReceivedReturn(
         entry,
         answers(view, of, entry),
         files.stream().filter(file -> attached.contains(file.sequence())).toList());
+  }
+
+  /** A reply's files are stored with the return, but belong to the reply. */
+  private static Stream<KnownEntry> attachments(AgencyReturn of, Journal journal) {
+    Set<Long> ofReplies = AgencyQuestion.replyFilesIn(journal);
+    return of.entries(journal)
+        .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+        .filter(known -> !ofReplies.contains(known.sequence()));
+  }
+
+  /**
+   * Whether a file was added after the day of the return, whose sender and date are not its own.
+   */
+  public boolean isAddedLater(FileView file) {
+    return file.origin().isEmpty()
+        && LondonTime.dayOf(file.attached())
+            .isAfter(LondonTime.dayOf(entry.entry().metadata().recorded()));
   }
 
   private static List<Answer> answers(CaseView view, AgencyReturn of, KnownEntry entry) {
@@ -208,7 +223,7 @@ public record ReceivedReturn(
    * file.
    */
   public int fileCount() {
-    return FileView.current(of.entries(Journal.of(view.history()))).size();
+    return FileView.current(attachments(of, Journal.of(view.history()))).size();
   }
 
   /** Names who sent it or, if that is not known, who recorded it. */

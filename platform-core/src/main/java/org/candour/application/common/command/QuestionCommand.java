@@ -54,6 +54,11 @@ public sealed interface QuestionCommand extends Command {
   @CommandLabel("Remind an agency of a question")
   record ChaseQuestion(long question) implements QuestionCommand {}
 
+  /** Changes the date by which a reply is due. */
+  @Stored("ChangeAgencyQuestionDate")
+  @CommandLabel("Change a question’s date")
+  record ChangeQuestionDate(long question, LocalDate dueOn) implements QuestionCommand {}
+
   /** Withdraws a question that has no reply. */
   @Stored("WithdrawAgencyQuestion")
   @CommandLabel("Withdraw a question")

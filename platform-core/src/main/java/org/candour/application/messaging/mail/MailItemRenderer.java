@@ -89,6 +89,12 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender, Map<String, Cas
               CASE,
               mail -> ReturnNotifier.render(mail.row(), mail.reference(), mail.loaded())),
           about(
+              RequestChangeNotifier::handles,
+              CASE,
+              mail ->
+                  RequestChangeNotifier.render(
+                      mail.row().about(), mail.reference(), mail.loaded())),
+          about(
               ConflictNotifier::isInCase,
               CASE,
               mail -> ConflictNotifier.render(mail.row().about(), mail.reference())),

@@ -22,12 +22,25 @@ record TeamMailboxNotifier(MailEnqueuer context) {
 
   /** Enqueues a separate email if the task's owner is an organisation with a team mailbox. */
   void enqueue(Task task, MailKind kind, String caseId, String occurrence, PersonId author) {
-    if (SandboxId.isSandbox(context.partnership())
-        || organisation(task.code()).flatMap(Organisation::mailbox).isEmpty()) {
+    enqueue(task.code(), kind, caseId, occurrence, author);
+  }
+
+  /** The same for any key that ends with the code of its owner. */
+  void enqueue(String key, MailKind kind, String caseId, String occurrence, PersonId author) {
+    if (!reaches(key)) {
       return;
     }
-    OutboxRow row = context.row(author, kind, caseId, PREFIX + task.code(), occurrence);
+    OutboxRow row = context.row(author, kind, caseId, PREFIX + key, occurrence);
     context.put(List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
+  }
+
+  boolean reaches(String key) {
+    return !SandboxId.isSandbox(context.partnership())
+        && organisation(key).flatMap(Organisation::mailbox).isPresent();
+  }
+
+  static boolean isAbout(OutboxRow row, Task task) {
+    return row.about().equals(PREFIX + task.code());
   }
 
   /** Returns the organisation named at the end of a task's code or of a row's {@code about}. */
@@ -50,9 +63,15 @@ record TeamMailboxNotifier(MailEnqueuer context) {
             + " to respond. If you do not have one, please "
             + sender.contactPhrase()
             + ".";
+    String key = row.about().substring(PREFIX.length());
     Optional<MailItem> task =
-        new TaskMailRenderer(context, sender)
-            .outstandingTask(row, row.about().substring(PREFIX.length()));
+        RequestChangeNotifier.handles(key)
+            ? context
+                .caseById(row.subject())
+                .flatMap(
+                    found ->
+                        RequestChangeNotifier.render(key, found.reference(), context.load(found)))
+            : new TaskMailRenderer(context, sender).outstandingTask(row, key);
     return task.map(
         item ->
             new RenderedMail(

@@ -21,6 +21,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.log.CaseLog;
+import org.candour.engine.tasks.Chase;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -137,6 +138,16 @@ public record LogView(
             known ->
                 ((ContactEvent) known.event()).about().filter(Contacts::isPractitioner).isEmpty())
         .toList();
+  }
+
+  /** Returns the reminders that people have sent, if the reader is in the business unit. */
+  public List<KnownEntry> reminders() {
+    return view.caller().inBusinessUnit() && view.toDeclare().isEmpty()
+        ? Journal.of(view.history())
+            .active()
+            .filter(known -> Chase.isReminder(known.event()))
+            .toList()
+        : List.of();
   }
 
   /** Returns the readers that a user can choose for an entry, with the default first. */

@@ -1,5 +1,6 @@
 package org.candour.web.cases.ending;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -8,10 +9,13 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.candour.application.cases.AgenciesToTell;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.referral.DuplicateReferral;
 import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.form.Option;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -61,6 +65,8 @@ public class SetAsideController extends AbstractPageController {
   /**
    * The form and its preview.
    *
+   * @param notAnswered the agencies that the user must tell
+   * @param emailed those that Candour will tell
    * @param endings the ways in which a single review can end
    */
   public record View(
@@ -70,8 +76,11 @@ public class SetAsideController extends AbstractPageController {
       boolean canPassOn,
       String agreed,
       List<String> notAnswered,
+      List<String> emailed,
       List<Option> endings,
       boolean canJoin) {}
+
+  @Inject EmailAvailability email;
 
   @GET
   public Response form() {
@@ -137,12 +146,24 @@ public class SetAsideController extends AbstractPageController {
     return new ReviewCommand.VoidCase(INSTEAD.find(data), REASON.get(data));
   }
 
-  static FormFlow flow(CaseView view) {
+  private FormFlow flow(CaseView view) {
+    return flow(
+        view,
+        () -> found(caseService.agenciesToTell(user(), reference, email.isEnabled(view.caller()))));
+  }
+
+  static FormFlow flow(CaseView view, Supplier<AgenciesToTell> ifMistaken) {
     require(view.canSetAside());
     List<String> causes =
         Stream.concat(Stream.of(MISTAKE, PASSED_ON), endings(view).stream().map(Option::id))
             .toList();
-    return FormFlow.of(form -> page("cases/ending/form.vm", view, FormData.empty()))
+    return FormFlow.of(
+            form ->
+                page(
+                    "cases/ending/form.vm",
+                    view,
+                    FormData.empty(),
+                    new AgenciesToTell(List.of(), List.of())))
         .controls(
             Control.choice("cause", causes, "Select why you are closing the case"),
             INSTEAD,
@@ -153,10 +174,25 @@ public class SetAsideController extends AbstractPageController {
             AGREED,
             CommandOptionFields.OVERRIDE_REASON)
         .requiredVersion(view.tag())
-        .preview(data -> page("cases/ending/check.vm", view, data));
+        .preview(
+            data ->
+                page(
+                    "cases/ending/check.vm",
+                    view,
+                    data,
+                    isMistakenCase(data) ? ifMistaken.get() : toTellByHand(view, data)));
   }
 
-  private static FormPage page(String template, CaseView view, FormData data) {
+  private static AgenciesToTell toTellByHand(CaseView view, FormData data) {
+    return new AgenciesToTell(
+        List.of(),
+        isOneReview(data)
+            ? OutstandingReturnsWarning.of(view, data.text("cause").split(":", 2)[0])
+            : OutstandingReturnsWarning.of(view));
+  }
+
+  private static FormPage page(
+      String template, CaseView view, FormData data, AgenciesToTell agencies) {
     String back = CaseHeader.url(view);
     return new FormPage(
         template,
@@ -167,9 +203,8 @@ public class SetAsideController extends AbstractPageController {
             back,
             view.assessment().matter().isEmpty(),
             AGREED.find(data).map(LondonTime::format).orElse(""),
-            isOneReview(data)
-                ? OutstandingReturnsWarning.of(view, data.text("cause").split(":", 2)[0])
-                : OutstandingReturnsWarning.of(view),
+            agencies.notEmailed(),
+            agencies.emailed(),
             endings(view),
             DuplicateReferral.canJoin(view)));
   }

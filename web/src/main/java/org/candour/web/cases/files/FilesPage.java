@@ -4,7 +4,6 @@ import java.util.List;
 import org.candour.application.cases.files.FileSize;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.files.FilesView;
-import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question;
@@ -52,8 +51,7 @@ public record FilesPage(
       String size,
       String where,
       String to,
-      String by,
-      String when,
+      String provenance,
       String version,
       String erase,
       List<Line> earlier,
@@ -116,8 +114,7 @@ public record FilesPage(
         erased ? "" : file.size(),
         new AttachmentTargetOptions(view, "").describe(file),
         AttachmentTargetOptions.value(file),
-        file.by(),
-        LondonTime.format(file.attached()),
+        file.provenance(),
         view.canReplace(file) ? layout.address() + "?replaces=" + file.sequence() : "",
         view.canErase(file) ? layout.eraseUrl(file.sequence()) : "",
         file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList(),

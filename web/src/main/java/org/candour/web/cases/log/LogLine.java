@@ -5,6 +5,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -13,6 +14,8 @@ import org.candour.application.cases.notes.shared.SharedNote;
 import org.candour.application.common.command.LogCommand;
 import org.candour.application.work.log.LogItem;
 import org.candour.application.work.log.LogView;
+import org.candour.domain.journal.LogEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
@@ -135,6 +138,34 @@ public record LogLine(
         "",
         List.of(),
         List.of());
+  }
+
+  /** A reminder is sent from the task's own page, and cannot be changed. */
+  static LogLine ofReminder(CaseView view, KnownEntry known, LocalDate today) {
+    FormattedEntry entry = view.formatter().of(known.entry());
+    return new LogLine(
+        Long.toString(known.sequence()),
+        "",
+        When.of(known.happened().day(), today),
+        entry.title(),
+        "",
+        known.event() instanceof LogEvent.TaskChased chased
+            ? stepOf(chased, view).map(step -> "It was about “" + step + "”.").orElse("")
+            : String.join(" ", entry.sentences()),
+        "",
+        PersonNames.nameOf(view.names(), known.entry().metadata().by().person()),
+        "",
+        "",
+        List.of(),
+        List.of());
+  }
+
+  /** Names the step of a task, whose code starts with its review and step. */
+  private static Optional<String> stepOf(LogEvent.TaskChased chased, CaseView view) {
+    String[] code = chased.task().split("/", 3);
+    return code.length < 3
+        ? Optional.empty()
+        : view.assessment().stepDefinition(code[0], code[1]).map(Step::taskName);
   }
 
   static String label(LogCommand.Readers readers) {

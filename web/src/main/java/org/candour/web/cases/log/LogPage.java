@@ -90,7 +90,7 @@ public record LogPage(
   }
 
   private static List<Row> rows(LogView log, LocalDate today) {
-    return Stream.concat(
+    return Stream.of(
             log.items().stream()
                 .map(
                     item ->
@@ -106,7 +106,16 @@ public record LogPage(
                             known.happened().day(),
                             known.entry().metadata().recorded(),
                             false,
-                            () -> LogLine.ofFamilyContact(log.view(), known, today))))
+                            () -> LogLine.ofFamilyContact(log.view(), known, today))),
+            log.reminders().stream()
+                .map(
+                    known ->
+                        new Row(
+                            known.happened().day(),
+                            known.entry().metadata().recorded(),
+                            false,
+                            () -> LogLine.ofReminder(log.view(), known, today))))
+        .flatMap(rows -> rows)
         .sorted(Comparator.comparing(Row::day).thenComparing(Row::recorded).reversed())
         .toList();
   }

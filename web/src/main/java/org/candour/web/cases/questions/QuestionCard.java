@@ -1,17 +1,23 @@
 package org.candour.web.cases.questions;
 
 import java.time.LocalDate;
+import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.CaseQuestions;
+import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ChaseText;
 import org.candour.web.cases.ReturnUrls;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 
 /**
  * View model of a question and its reply.
@@ -20,6 +26,7 @@ import org.candour.web.cases.ReturnUrls;
  * @param text the question, or why the reader does not have it
  * @param replied who replied and when; empty until there is a reply
  * @param reply the reply, or why the reader does not have it
+ * @param files those of the reply that the reader can open
  */
 public record QuestionCard(
     String agency,
@@ -30,7 +37,8 @@ public record QuestionCard(
     String text,
     String replied,
     String reply,
-    boolean restricted) {
+    boolean restricted,
+    List<Link> files) {
 
   public static QuestionCard of(CaseQuestions questions, AgencyQuestion question) {
     CaseView view = questions.view();
@@ -46,7 +54,8 @@ public record QuestionCard(
         question.text().orElse("You cannot read this question."),
         question.reply().map(reply -> replied(question, reply, view)).orElse(""),
         question.reply().isEmpty() ? "" : question.wholeReply().orElse(withheld),
-        restricted && question.replyText().isPresent());
+        restricted && question.replyText().isPresent(),
+        files(view, question));
   }
 
   private static String status(AgencyQuestion question, LocalDate today) {
@@ -80,6 +89,16 @@ public record QuestionCard(
         + " on "
         + LondonTime.format(question.askedOn())
         + "."
+        + question
+            .missed()
+            .map(
+                day ->
+                    " The agency missed the due date of "
+                        + LondonTime.format(day)
+                        + ", which was then changed to "
+                        + LondonTime.format(question.dueOn())
+                        + ".")
+            .orElse("")
         + ChaseText.inCase(view, QuestionTasks.codeOf(question), question.status().isOwed())
             .map(chase -> " " + chase + ".")
             .orElse("");
@@ -98,5 +117,23 @@ public record QuestionCard(
 
   private static String author(KnownEntry known, CaseView view) {
     return PersonNames.nameOf(view.names(), known.entry().metadata().by().person());
+  }
+
+  private static List<Link> files(CaseView view, AgencyQuestion question) {
+    if (question.replyFiles().isEmpty()) {
+      return List.of();
+    }
+    return Journal.of(view.history())
+        .active()
+        .filter(known -> question.replyFiles().contains(known.sequence()))
+        .map(KnownEntry::event)
+        .filter(event -> !event.textOf(AttachedFile.NAME).isEmpty())
+        .map(
+            event ->
+                Link.to(
+                    event.textOf(AttachedFile.NAME),
+                    CaseHeader.url(view)
+                        + Urls.of("files", event.attachedFile().orElseThrow().id())))
+        .toList();
   }
 }

@@ -8,9 +8,11 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.cases.questions.CaseQuestions;
@@ -35,7 +37,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.savedforms.FormBodyFilter;
 
-/** The page of one question, on which it is answered, chased or withdrawn. */
+/** The page of one question, on which it is answered, chased, changed or withdrawn. */
 @Path("p/{partnership}/cases/{reference}/questions/{place: \\d{1,9}}")
 public class QuestionController extends AbstractPageController {
   /** About the most that an email can carry. */
@@ -51,6 +53,8 @@ public class QuestionController extends AbstractPageController {
           "Select yes if the agency holds any information");
   private static final Control<String> GIVEN_BY =
       Control.text(QuestionEvent.QuestionReplied.GIVEN_BY);
+  private static final Control<LocalDate> DUE =
+      Control.date("dueOn", "The new date").required("Enter the date you need the reply by");
   private static final Control<Boolean> RESTRICTED = Control.checkbox("restricted");
   private static final Control<List<String>> UPLOADS = Control.checkboxes("uploads");
 
@@ -78,11 +82,19 @@ public class QuestionController extends AbstractPageController {
       case "chase" ->
           run(flow, data, new QuestionCommand.ChaseQuestion(id), FlashMessage.QUESTION_CHASED);
       case "withdraw" ->
-          run(
+          change(
               flow,
               data,
-              new QuestionCommand.WithdrawQuestion(id),
-              FlashMessage.QUESTION_WITHDRAWN);
+              () -> new QuestionCommand.WithdrawQuestion(id),
+              FlashMessage.QUESTION_WITHDRAWN,
+              FlashMessage.QUESTION_WITHDRAWN_UNTOLD);
+      case "change-date" ->
+          change(
+              flow.controls(DUE),
+              data,
+              () -> new QuestionCommand.ChangeQuestionDate(id, DUE.get(data)),
+              FlashMessage.QUESTION_REDATED,
+              FlashMessage.QUESTION_REDATED_UNTOLD);
       case "restrict", "lift" ->
           run(
               flow,
@@ -161,6 +173,25 @@ public class QuestionController extends AbstractPageController {
         data,
         options -> service.execute(user(), reference, command, options),
         after -> back(after, message));
+  }
+
+  /** Makes a change of which the agency must be told, and says whether it was emailed. */
+  private Response change(
+      FormFlow flow,
+      FormData data,
+      Supplier<QuestionCommand> command,
+      FlashMessage emailed,
+      FlashMessage notEmailed) {
+    return flow.submit(
+        data,
+        options -> service.execute(user(), reference, command.get(), options),
+        after ->
+            back(
+                after,
+                email.isEnabled(after.view().caller())
+                        && service.reachesAgency(user(), reference, id)
+                    ? emailed
+                    : notEmailed));
   }
 
   private Response back(CaseQuestions questions, FlashMessage message) {

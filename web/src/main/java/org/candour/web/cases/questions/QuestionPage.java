@@ -7,22 +7,16 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.PersonConcerned;
 import org.candour.application.cases.files.HeldFile;
 import org.candour.application.cases.questions.CaseQuestions;
-import org.candour.domain.journal.AttachedFile;
 import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.AgencyReturn;
-import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.cases.family.PeopleConcerned;
-import org.candour.web.common.Link;
-import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question;
 
 /**
  * View model of the page of one question.
  *
- * @param files those of the reply that the reader can open
  * @param held the files that have been uploaded for a reply that is not yet sent
  * @param people whom the agency is asked to search for; none if it is not
  * @param letter the URL of the request letter; empty if the reader cannot download one
@@ -35,7 +29,7 @@ public record QuestionPage(
     String letter,
     String caseUrl,
     String back,
-    List<Link> files,
+    boolean canChangeDate,
     boolean canReply,
     boolean onBehalf,
     boolean asksWhetherHeld,
@@ -77,26 +71,11 @@ public record QuestionPage(
             .orElse(""),
         CaseHeader.url(view),
         view.isLimited() ? CaseHeader.url(view) : ReturnUrls.tab(view),
-        files(view, question),
+        questions.canChangeDate(question),
         questions.canReply(question),
         view.caller().canActForOthers(),
         question.asksWhetherHeld(view.assessment()),
         held.stream().map(file -> new Question.Pick(file.token(), file.name(), true)).toList(),
         actions);
-  }
-
-  private static List<Link> files(CaseView view, AgencyQuestion question) {
-    return Journal.of(view.history())
-        .active()
-        .filter(known -> question.replyFiles().contains(known.sequence()))
-        .map(KnownEntry::event)
-        .filter(event -> !event.textOf(AttachedFile.NAME).isEmpty())
-        .map(
-            event ->
-                Link.to(
-                    event.textOf(AttachedFile.NAME),
-                    CaseHeader.url(view)
-                        + Urls.of("files", event.attachedFile().orElseThrow().id())))
-        .toList();
   }
 }

@@ -197,7 +197,9 @@ public class ChronologyController extends AbstractPageController {
   }
 
   private ReturnView open() {
-    return found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
+    return returnService
+        .view(user(), new ReturnLocator(reference, review, step, agency))
+        .orElseThrow(() -> MissingReturn.in(caseService.view(user(), reference)));
   }
 
   private DraftChronology openDraft() {

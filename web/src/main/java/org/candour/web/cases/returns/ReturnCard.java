@@ -84,7 +84,9 @@ public record ReturnCard(
             .map(
                 file ->
                     Link.to(
-                        file.name(),
+                        received.isAddedLater(file)
+                            ? file.name() + " (" + file.provenance() + ")"
+                            : file.name(),
                         file.state() == FileView.State.OPENS
                             ? base + Urls.of("files", file.id())
                             : base + "/files"))

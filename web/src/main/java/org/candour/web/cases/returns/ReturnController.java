@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentTarget;
@@ -26,6 +27,8 @@ import org.candour.application.work.home.HomeService;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.validation.Journal;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.AbstractTaskController;
 import org.candour.web.cases.CaseHeader;
@@ -245,7 +248,9 @@ public class ReturnController extends AbstractTaskController {
   }
 
   private ReturnView open(String agency) {
-    return found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));
+    return returnService
+        .view(user(), new ReturnLocator(reference, review, step, agency))
+        .orElseThrow(() -> MissingReturn.in(caseService.view(user(), reference)));
   }
 
   private ReturnForm reload(ReturnForm form) {
@@ -286,7 +291,9 @@ public class ReturnController extends AbstractTaskController {
         found(
             attachments.list(
                 view.inCase().caller().user(), new AttachmentTarget.InCase(reference)));
+    Set<Long> ofReplies = AgencyQuestion.replyFilesIn(Journal.of(view.inCase().history()));
     return all.files().stream()
+        .filter(file -> !ofReplies.contains(file.sequence()))
         .filter(file -> file.of().equals(Optional.of(new ReviewStepKey(review, step))))
         .filter(file -> file.agency().equals(Optional.of(view.locator().agency())))
         .toList();

@@ -48,6 +48,9 @@ public class ErrorPageMapper implements ExceptionMapper<Throwable> {
     if (IncompleteRequestException.caused(failure)) {
       return page(ProblemPage.incomplete());
     }
+    if (failure instanceof ClosedCaseException) {
+      return page(ProblemPage.caseClosed(typedTexts()));
+    }
     if (failure instanceof WebApplicationException known
         && known.getResponse().getStatus() < SERVER_ERROR) {
       return mapClientError(known.getResponse());
@@ -105,9 +108,12 @@ public class ErrorPageMapper implements ExceptionMapper<Throwable> {
    * user's text, so that it is not lost.
    */
   private ProblemPage problem(int status) {
-    List<String> texts =
-        status == NOT_FOUND && request != null ? FormBodyFilter.freeTexts(request) : List.of();
+    List<String> texts = status == NOT_FOUND ? typedTexts() : List.of();
     return texts.isEmpty() ? ProblemPage.of(status) : ProblemPage.gone(texts);
+  }
+
+  private List<String> typedTexts() {
+    return request == null ? List.of() : FormBodyFilter.freeTexts(request);
   }
 
   private Response page(ProblemPage problem) {

@@ -42,6 +42,21 @@ public record ProblemPage(
         Resend.NOTHING);
   }
 
+  /** The 404 page for a return whose case has closed. */
+  static ProblemPage caseClosed(List<String> texts) {
+    String closed = "The case has been closed, so your agency’s return is no longer needed here.";
+    return new ProblemPage(
+        404,
+        "This case has been closed",
+        texts.isEmpty()
+            ? List.of(closed)
+            : List.of(
+                closed,
+                "Nothing was saved this time. Your answers are below. Copy anything you still need."),
+        texts,
+        Resend.NOTHING);
+  }
+
   /** Renders the page as an HTTP response. */
   public Response toResponse(TemplateRenderer templates) {
     return Response.status(status)

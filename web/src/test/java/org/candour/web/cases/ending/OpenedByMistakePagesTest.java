@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.AgenciesToTell;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.rule.Reason;
@@ -26,7 +28,7 @@ class OpenedByMistakePagesTest {
   @Test
   void ask_how_it_came_about_and_show_it_to_check() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
-    FormFlow flow = SetAsideController.flow(scenes.view());
+    FormFlow flow = flow(scenes.view());
     String unchosen = submitted(flow, formData("reason", "Sent twice"));
     assertTrue(unchosen.contains("href=\"#cause\">Select why you are closing"), unchosen);
     String html = submitted(flow, formData("cause", "mistake"));
@@ -45,11 +47,7 @@ class OpenedByMistakePagesTest {
     Reason none =
         Reason.integrity("instead", "You do not have access to a case with that reference.");
     FormData data = formData("cause", "mistake", "instead", "T-2", "reason", "Sent twice");
-    String html =
-        refused(
-            SetAsideController.flow(scenes.view()),
-            data.with("stage", "send").with("seen", "1"),
-            none);
+    String html = refused(flow(scenes.view()), data.with("stage", "send").with("seen", "1"), none);
     assertTrue(html.contains("href=\"#instead\">You do not have access to a case"), html);
     assertFalse(html.contains("name=\"why\""), html);
   }
@@ -57,7 +55,7 @@ class OpenedByMistakePagesTest {
   @Test
   void ask_instead_for_the_area_and_date_if_it_was_passed_on() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
-    FormFlow flow = SetAsideController.flow(scenes.view());
+    FormFlow flow = flow(scenes.view());
     FormData data = formData("cause", "passed-on");
 
     String html = submitted(flow, data);
@@ -84,8 +82,21 @@ class OpenedByMistakePagesTest {
         formData("cause", "passed-on", "area", "Eastshire")
             .with("agreed", LocalDate.of(2026, 3, 3));
 
-    assertThat(submitted(SetAsideController.flow(view), data))
+    assertThat(submitted(flow(view), data))
         .containsSubsequence(
             "Agencies you need to tell", OutstandingReturnsWarning.of(view, "review-1").get(0));
+  }
+
+  @Test
+  void say_who_will_be_emailed_and_who_must_be_told() {
+    FormData data = formData("cause", "mistake", "reason", "Sent twice");
+    assertThat(submitted(flow(CasePageFixture.rapidReview().view()), data))
+        .containsSubsequence(
+            "We will email these", "Mill School", "Tell these agencies yourself", "Weir Surgery");
+  }
+
+  private static FormFlow flow(CaseView view) {
+    return SetAsideController.flow(
+        view, () -> new AgenciesToTell(List.of("Mill School"), List.of("Weir Surgery")));
   }
 }

@@ -47,7 +47,8 @@ class FilesPageTest {
         state,
         false,
         FileConcealment.NONE,
-        List.of(before));
+        List.of(before),
+        Optional.empty());
   }
 
   private static FilesView view(CaseView caseView, FileView... files) {

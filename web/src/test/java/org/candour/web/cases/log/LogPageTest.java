@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileConcealment;
 import org.candour.application.cases.files.FileView;
@@ -17,8 +18,11 @@ import org.candour.application.common.lists.PrivateNote;
 import org.candour.application.work.log.LogItem;
 import org.candour.application.work.log.LogView;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormFlow;
@@ -187,7 +191,8 @@ class LogPageTest {
         FileView.State.OPENS,
         false,
         FileConcealment.NONE,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   @Test
@@ -249,5 +254,23 @@ class LogPageTest {
                 .select("option[selected]")
                 .text())
         .isEqualTo("Anyone in the business unit");
+  }
+
+  @Test
+  void lists_a_reminder_that_was_sent_by_hand() {
+    JournalEntry last = VIEW.history().get(VIEW.history().size() - 1);
+    JournalEntry reminder =
+        RecordCopy.with(
+            RecordCopy.with(last, "sequence", last.sequence() + 1),
+            "event",
+            new QuestionEvent.QuestionChased("review-1", "returns", "police", 4));
+    CaseView view =
+        RecordCopy.with(
+            VIEW, "history", Stream.concat(VIEW.history().stream(), Stream.of(reminder)).toList());
+    LogView log = new LogView(view, List.of(), false, List.of(), List.of());
+
+    assertThat(LogPage.of(log, 1, Optional.empty(), TODAY).lines())
+        .extracting(LogLine::heading)
+        .contains("Agency reminded of a question");
   }
 }

@@ -405,7 +405,8 @@ class ReturnPagesTest {
         FileView.State.OPENS,
         false,
         FileConcealment.NONE,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static boolean asks(CaseView view) {
