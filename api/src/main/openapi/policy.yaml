@@ -1003,7 +1003,7 @@ components:
         others: { description: "The number of cases that would change or could not migrate, and that the caller cannot access." }
         changes:
           type: array
-          description: The differences, starting with those that make a step due at once. These are marked `overdue`.
+          description: The differences. First come the cases that could not reach a quorum unless they move, and then those in which a step is due at once, which are marked `overdue`.
           items:
             type: object
             required: [kind, says, review, step, rule, overdue, cases, unnamed]
@@ -1011,13 +1011,13 @@ components:
             properties:
               kind:
                 type: string
-                enum: [sooner, later, dated, undated, owed-by-others, comes, goes, again, done-and-gone]
+                enum: [sooner, later, dated, undated, owed-by-others, comes, goes, again, done-and-gone, form, procedure, time-limit, panel, quorum, no-quorum]
               says: { type: string, description: A description of the difference. }
               review: { type: string, description: The name of the review type. Empty for a case duty. }
               step: { type: string, description: The step's name. }
               rule: { type: string }
               owes: { type: string, description: "The new owner, if the owner changes." }
-              by: { type: string, description: "How far the due date moves, in the unit of its limit.", example: 1 working day }
+              by: { type: string, description: "How far the due date moves, in the unit of its limit. For `quorum` it is the new quorum, and for `no-quorum` the positions that are removed.", example: 1 working day }
               overdue: { type: boolean, description: Whether the change makes the step overdue. }
               cases:
                 type: array
@@ -1220,6 +1220,7 @@ components:
       x-record: org.candour.config.review.ChangeLine
       properties:
         effect: { description: "What it would do to the first 300 live cases if they were moved, or empty." }
+        types: { description: "The types of review that share what it changes, such as a panel. Empty if nothing shared changes." }
     NationalRuleDeparture:
       x-record: org.candour.api.policy.DraftReviewResponse$DepartureResponse
       description: A national rule that is weakened or removed. It needs a reason before the draft is sent, unless it only passes to another person or group.

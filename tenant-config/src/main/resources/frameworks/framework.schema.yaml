@@ -4465,6 +4465,12 @@ $defs:
         description: Whether it ends the review. The default is no.
         $ref: '#/$defs/yes or no'
         examples: ['yes']
+      unless done:
+        title: Which completed steps keep the review open?
+        x-names: [steps]
+        description: If any of these steps has been completed, the outcome does not end the review.
+        $ref: '#/$defs/texts'
+        examples: ['[gather]']
     required: [name]
     allOf:
       - $ref: '#/$defs/rule keys'

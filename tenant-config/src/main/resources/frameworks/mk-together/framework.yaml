@@ -13,6 +13,7 @@ changes: >-
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   In a domestic homicide review, sending the report to the Home Office and recording its reply are separate steps. The Home Office is told of the decision, the Domestic Abuse Commissioner is sent the report, and the report can have a summary.
   The notice about the rapid review log no longer says that the log was sent.
+  A review ends if the panel decides that a disputed threshold is not met, unless the national Panel has been notified or the panel has already made its recommendation.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -1084,6 +1085,7 @@ reviews:
         decision: Decision on a disputed threshold
         task: Decide whether the disputed threshold is met
         done: Decision on the disputed threshold recorded
+        guidance: ["If neither threshold is met, the review ends. It goes on if the national Panel has been notified, because the Panel then expects a rapid review report."]
         event: the panel decided on the threshold
         who: lcrp
         when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }], if not known: no }
@@ -1091,7 +1093,7 @@ reviews:
         says: If partners disagree about a threshold, this is escalated to the panel through the MK Together Team. The panel decides whether the case meets one of the thresholds.
         cites: Thresholds, Escalation of disagreement
         level: refuse
-        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: { name: Does not meet either threshold, closes: yes, unless done: [national-panel-notice, recommendation] } }
         if they disagree: threshold
       recommendation:
         decision: Panel's recommendation
@@ -1774,7 +1776,7 @@ reviews:
         who: lcrp
         when: { any of: [{ fact: threshold-disputed }, { fact: other-threshold-disputed }], if not known: no }
         rule: MK-J-02
-        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: { name: Does not meet either threshold, closes: yes, unless done: [recommendation] } }
         if they disagree: threshold
       recommendation:
         decision: Panel's recommendation
@@ -2257,7 +2259,7 @@ reviews:
         who: lcrp
         when: { fact: other-threshold-disputed, if not known: no }
         rule: MK-J-02
-        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: Does not meet either threshold }
+        options: { statutory-review: Meets the threshold for a statutory review, learning-exercise: Meets the threshold for a Collaborative Learning Exercise, neither: { name: Does not meet either threshold, closes: yes, unless done: [recommendation] } }
         if they disagree: domestic-homicide-threshold
       recommendation:
         decision: Panel's recommendation

@@ -1,5 +1,6 @@
 package org.candour.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.engine.CaseScenario.assertMessages;
 import static org.candour.engine.CaseScenario.done;
 import static org.candour.engine.CaseScenario.returns;
@@ -30,10 +31,12 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.casemigration.CaseMigration;
 import org.candour.engine.dryrun.CaseDifference;
 import org.candour.engine.dryrun.CaseTrialResult;
 import org.candour.engine.dryrun.VersionTrial;
@@ -45,7 +48,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** From June, agencies have 8 days for their return instead of 10. */
+/**
+ * From June, agencies have 8 days for their return instead of 10. The returns stand for any task,
+ * under a move that does not keep requests, as earlier releases stored it.
+ */
 @DisplayName("Migrating an open case to another policy version")
 class CaseVersionMigrationTest {
   private static final CaseMigrated SECOND = new CaseMigrated(2, Set.of("r1"));
@@ -408,6 +414,108 @@ class CaseVersionMigrationTest {
   }
 
   @Nested
+  class Keeps_a_request_that_was_sent {
+    private static final CaseMigrated MOVE = new CaseMigrated(2, Set.of("r1"), true);
+
+    private CaseScenario offered(String day, ReviewType type) {
+      Framework first = story.caseFile().frameworks().version(1).orElseThrow();
+      Framework second = Northshire.version(2, LocalDate.of(2026, 6, 2), type);
+      return story.under(new FrameworkHistory(List.of(first, second))).on(day);
+    }
+
+    private ReviewType withCheckFirst(int days) {
+      ReviewType plain = PathwayFixtures.rapidReview(days);
+      List<Step> steps = new ArrayList<>();
+      steps.add(
+          PathwayFixtures.duty("check", "Check", "NS-K-20", PathwayFixtures.MANAGER, Guards.none())
+              .step());
+      for (Step step : plain.steps()) {
+        steps.add(
+            step.id().equals("returns")
+                ? RecordCopy.with((Step.Obligation) step, "guard", PathwayFixtures.after("check"))
+                : step);
+      }
+      return PathwayFixtures.with(plain, steps);
+    }
+
+    private List<String> owed(CaseScenario scenario) {
+      return scenario.step("returns").due().stream()
+          .map(
+              due ->
+                  due.agency().orElse("all")
+                      + " "
+                      + due.day().orElseThrow()
+                      + " "
+                      + due.state()
+                      + due.extendedFrom().map(day -> " extended").orElse(""))
+          .sorted()
+          .toList();
+    }
+
+    @Test
+    void open_and_late_although_a_new_task_comes_before_it() {
+      CaseScenario after =
+          offered("Mon 15 Jun 2026 9:00", withCheckFirst(30)).by(PeopleFixtures.MANAGER).does(MOVE);
+      CaseScenario answered = after.by(PeopleFixtures.DIRECTOR).does(returns("council"));
+      CaseScenario checked = answered.by(PeopleFixtures.MANAGER).does(done("check"));
+
+      assertEquals(StepStatus.State.OPEN, after.step("returns").state());
+      assertEquals(List.of("council 2026-06-10 OVERDUE", "police 2026-06-10 OVERDUE"), owed(after));
+      assertEquals(List.of("police 2026-06-10 OVERDUE"), owed(checked));
+      assertEquals(
+          List.of("all 2026-06-10 MET_LATE"),
+          owed(checked.by(PeopleFixtures.OFFICER).does(returns("police"))));
+    }
+
+    @Test
+    void with_its_date_although_the_limit_is_shorter_for_those_asked_later() {
+      CaseScenario after =
+          offered("Tue 2 Jun 2026 9:00", PathwayFixtures.rapidReview(8))
+              .by(PeopleFixtures.MANAGER)
+              .does(MOVE)
+              .by(PeopleFixtures.MANAGER)
+              .does(new AgenciesNamed("r1", Set.of("icb")));
+
+      assertEquals(
+          List.of("council 2026-06-10 OPEN", "icb 2026-06-08 OPEN", "police 2026-06-10 OPEN"),
+          owed(after));
+    }
+
+    @Test
+    void by_waiting_for_the_returns_if_the_version_gives_their_step_to_someone_else() {
+      ReviewType plain = PathwayFixtures.rapidReview(10);
+      ReviewType other =
+          PathwayFixtures.with(
+              plain,
+              plain.steps().stream()
+                  .map(
+                      step ->
+                          step.id().equals("returns")
+                              ? RecordCopy.with(
+                                  (Step.Obligation) step, "owner", PathwayFixtures.MANAGER)
+                              : step)
+                  .toList());
+      CaseScenario waiting = offered("Tue 2 Jun 2026 9:00", other);
+      CaseScenario answered =
+          waiting
+              .by(PeopleFixtures.DIRECTOR)
+              .does(returns("council"))
+              .by(PeopleFixtures.OFFICER)
+              .does(returns("police"));
+
+      assertThat(blocking(waiting)).singleElement().asString().contains("would withdraw");
+      assertThat(blocking(answered)).isEmpty();
+    }
+
+    private List<String> blocking(CaseScenario scenario) {
+      CaseFile file = scenario.caseFile();
+      return new CaseMigration(
+              file, scenario.assessment(), file.frameworks().version(2).orElseThrow())
+          .blockingReasons().stream().map(Reason::message).toList();
+    }
+  }
+
+  @Nested
   class Is_refused {
     private List<String> refused(CaseScenario caseScenario, CaseMigrated event) {
       return CaseScenario.messages(caseScenario.by(PeopleFixtures.MANAGER).isRefused(event));
@@ -522,7 +630,12 @@ class CaseVersionMigrationTest {
   @Nested
   class As_a_dry_run {
     private CaseTrialResult forecast(VersionTrial attempt) {
-      return attempt.runOn(story.caseFile(), story.now().instant());
+      CaseScenario unsent =
+          CaseScenario.referred(CaseScenario.blank("Thu 28 May 2026 9:00"), false)
+              .on("Mon 1 Jun 2026 10:00")
+              .by(PeopleFixtures.MANAGER)
+              .does(new AgenciesNamed("r1", Set.of("council", "police")));
+      return attempt.runOn(unsent.caseFile(), unsent.now().instant());
     }
 
     @Test
@@ -538,6 +651,15 @@ class CaseVersionMigrationTest {
               sooner("Northshire Council", LocalDate.of(2026, 6, 8)),
               sooner("Northshire Police", LocalDate.of(2026, 6, 8))),
           published.differences());
+    }
+
+    @Test
+    void shows_no_change_to_a_request_that_was_sent() {
+      assertThat(
+              VersionTrial.published(Northshire.FRAMEWORKS, 2)
+                  .runOn(story.caseFile(), story.now().instant())
+                  .differences())
+          .isEmpty();
     }
 
     private static CaseDifference sooner(String owes, LocalDate to) {

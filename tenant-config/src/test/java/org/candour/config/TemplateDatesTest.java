@@ -2,6 +2,7 @@ package org.candour.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
@@ -17,7 +18,7 @@ class TemplateDatesTest {
 
       assertThat(framework.factMeaning(Meaning.INCIDENT_DATE).orElseThrow().label())
           .doesNotContain("death");
-      assertThat(FamilyFields.ofSubject(framework))
+      assertThat(FamilyFields.ofSubject(framework, framework.caseTypes(), Facts.none()))
           .extracting(Field::id)
           .contains(FamilyFields.DIED_ON);
     }

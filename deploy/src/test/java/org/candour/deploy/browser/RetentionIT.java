@@ -96,6 +96,7 @@ class RetentionIT extends BrowserTest {
 
     real.open("/sandbox");
     real.press("Close the practice area");
+    real.press("Yes, erase it");
     real.open("/policy/draft");
     real.press("Set it aside");
   }

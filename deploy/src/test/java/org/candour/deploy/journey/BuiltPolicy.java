@@ -41,6 +41,7 @@ public final class BuiltPolicy {
     String id = addBlank("Local review");
     String returns = add(StepType.ASK_AGENCIES, "", "deadline: within", "within: 15");
     String decision = add(StepType.DECISION, returns, GROUP);
+    save(steps + "." + returns, List.of("needed-until: " + decision));
     add(StepType.NOTIFY, decision);
     String reviewer = add(StepType.APPOINT, decision + "=go-ahead");
     add(StepType.TASK, reviewer, "name: Read the returns");

@@ -31,6 +31,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.EffectiveDateCheck;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.proof.ByteString;
@@ -188,7 +189,10 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     if (older.needsConfirmation() && !proposeText.undoes()) {
       // report a date clash first, or the other version's changes would be reported as reverted
       List<Reason> taken =
-          EffectiveDateCheck.of(queries.request().data().history(), proposeText.from());
+          EffectiveDateCheck.of(
+              queries.request().data().history(),
+              proposeText.from(),
+              LondonTime.dayOf(queries.request().now()));
       throw RollbackException.refused(taken.isEmpty() ? older.reasons() : taken);
     }
     DraftRow draft =

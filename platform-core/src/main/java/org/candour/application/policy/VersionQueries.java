@@ -19,6 +19,7 @@ import org.candour.domain.journal.PolicyEvent.PolicyWithdrawn;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.PeopleEngine;
+import org.candour.engine.people.EffectiveDateCheck;
 import org.candour.engine.people.ProposedVersion;
 import org.candour.proof.ByteString;
 
@@ -90,7 +91,13 @@ record VersionQueries(
                     person, PeopleEngine.roster(journal, queries.request().now()))
                 .stream()
                 .toList()
-            : List.of());
+            : List.of(),
+        proposedVersion.isPending()
+            && EffectiveDateCheck.hasPassed(
+                proposedVersion,
+                queries.request().data().history(),
+                !PartnershipJournal.of(queries.request()).hasCases(),
+                LondonTime.dayOf(queries.request().now())));
   }
 
   private VersionView view(StoredFramework stored) {
@@ -114,7 +121,8 @@ record VersionQueries(
             .flatMap(proposedVersion -> proposedVersion.answer().stream())
             .flatMap(answer -> answer.verdict().marks().stream())
             .map(EntryFlag::says)
-            .toList());
+            .toList(),
+        false);
   }
 
   /**

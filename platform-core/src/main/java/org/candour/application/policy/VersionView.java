@@ -32,6 +32,7 @@ import org.candour.proof.ByteString;
  * @param withdraws whether the viewer may withdraw it
  * @param noted the notes recorded on approval or, until then, those that the viewer's approval
  *     would record
+ * @param startPassed whether it awaits approval, but its start date no longer allows that
  */
 public record VersionView(
     int version,
@@ -46,7 +47,8 @@ public record VersionView(
     Map<String, String> names,
     boolean approves,
     boolean withdraws,
-    List<String> noted) {
+    List<String> noted,
+    boolean startPassed) {
 
   /** The status of a version. */
   public enum Status {

@@ -142,4 +142,14 @@ public enum Meaning {
   public boolean needsList() {
     return this == FAMILY || this == RELATIONSHIP || this == LIVING || this == IN_HOUSEHOLD;
   }
+
+  /** Whether every case can hold it with the subject's own details, so that it needs no fact. */
+  public boolean isBuiltIn() {
+    return this == SUBJECT_OTHER_NAMES
+        || this == SUBJECT_ADDRESS
+        || this == SUBJECT_SEX
+        || this == SUBJECT_ETHNICITY
+        || this == SUBJECT_DISABILITY
+        || this == SUBJECT_DEATH;
+  }
 }

@@ -21,38 +21,51 @@ import org.candour.domain.quorum.vote.CastingVote;
 public final class FactUse {
   private FactUse() {}
 
-  /** Returns the facts that only other types of review or business have a use for. */
-  public static Set<String> foreignTo(List<ReviewType> types, Framework framework) {
+  /** Returns the facts that a case with reviews of these types asks for or depends on. */
+  public static Set<String> usedBy(List<ReviewType> types, Framework framework) {
     Set<String> ofReviews =
         types.stream()
             .filter(type -> !type.isOfCase())
             .flatMap(FactUse::factsUsed)
             .collect(Collectors.toSet());
-    Set<String> own =
-        Stream.of(
-                ofReviews.stream(),
-                framework.ofCase().stream()
-                    .flatMap(itself -> itself.steps().stream())
-                    .filter(duty -> !concernsAnotherDeath(duty, ofReviews, framework.meanings()))
-                    .flatMap(duty -> factsUsed(ReviewType.ofCase(List.of(duty)))),
-                framework.bodies().values().stream().flatMap(body -> factsRead(body)),
-                framework.escalationPaths().values().stream().flatMap(path -> factsRead(path)))
-            .flatMap(facts -> facts)
-            .collect(Collectors.toSet());
-    Set<Meaning> covered = own.stream().map(framework.meanings()::of).collect(Collectors.toSet());
-    PartsById<ReviewType> reviews = PartsById.of(framework.reviews());
-    return reviews
-        .derived(
-            "facts used",
-            () -> reviews.values().stream().flatMap(FactUse::factsUsed).distinct().toList())
-        .stream()
-        .filter(fact -> !own.contains(fact))
-        // Any case can come to identify its subject, even if its referral did not.
-        .filter(
-            fact ->
-                !framework.meanings().of(fact).identifiesSubject()
-                    || covered.contains(framework.meanings().of(fact)))
+    return Stream.of(
+            ofReviews.stream(),
+            framework.ofCase().stream()
+                .flatMap(itself -> itself.steps().stream())
+                .filter(duty -> !concernsAnotherDeath(duty, ofReviews, framework.meanings()))
+                .flatMap(duty -> factsUsed(ReviewType.ofCase(List.of(duty)))),
+            framework.bodies().values().stream().flatMap(body -> factsRead(body)),
+            framework.escalationPaths().values().stream().flatMap(path -> factsRead(path)))
+        .flatMap(facts -> facts)
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the facts that only other types of review or business have a use for. */
+  public static Set<String> foreignTo(List<ReviewType> types, Framework framework) {
+    Set<String> own = usedBy(types, framework);
+    Set<Meaning> covered = own.stream().map(framework.meanings()::of).collect(Collectors.toSet());
+    Stream<String> ofOthers =
+        usedByReviews(framework).stream()
+            // Any case can come to identify its subject, even if its referral did not.
+            .filter(
+                fact ->
+                    !framework.meanings().of(fact).identifiesSubject()
+                        || covered.contains(framework.meanings().of(fact)));
+    Stream<String> heldAsDetails =
+        framework.facts().values().stream()
+            .filter(fact -> fact.meaning().isBuiltIn())
+            .map(Field::id);
+    return Stream.concat(ofOthers, heldAsDetails)
+        .filter(fact -> !own.contains(fact))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the facts that any type of review or business asks for or depends on. */
+  public static List<String> usedByReviews(Framework framework) {
+    PartsById<ReviewType> reviews = PartsById.of(framework.reviews());
+    return reviews.derived(
+        "facts used",
+        () -> reviews.values().stream().flatMap(FactUse::factsUsed).distinct().toList());
   }
 
   /**

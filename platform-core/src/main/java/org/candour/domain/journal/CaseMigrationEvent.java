@@ -11,11 +11,19 @@ public sealed interface CaseMigrationEvent extends JournalEvent {
    *
    * @param version the new version
    * @param reviews the reviews that were open; ended reviews keep the version they ended under
+   * @param keepsRequests whether the requests that agencies had been sent stay as they were; false
+   *     in the entries of earlier releases, whose deadlines must not change
    */
   @Stored("goes-by-version")
-  record CaseMigrated(int version, Set<String> reviews) implements CaseMigrationEvent {
+  record CaseMigrated(int version, Set<String> reviews, boolean keepsRequests)
+      implements CaseMigrationEvent {
     public CaseMigrated {
       reviews = Set.copyOf(reviews);
+    }
+
+    /** Creates a move as earlier releases recorded it. */
+    public CaseMigrated(int version, Set<String> reviews) {
+      this(version, reviews, false);
     }
   }
 }

@@ -15,6 +15,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent.DecisionScheduled;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
@@ -327,5 +328,10 @@ public record Assessment(
   /** Returns a copy with another action plan. */
   public Assessment withPlan(ActionPlan other) {
     return new Assessment(times, details, pathways, concerns, other);
+  }
+
+  /** Returns the types of the case's reviews. */
+  public List<ReviewType> types() {
+    return reviews().stream().map(ReviewStatus::type).toList();
   }
 }

@@ -32,13 +32,18 @@ record RequestTimes(
     ReviewJournalIndex review,
     CaseJournalIndex index,
     Function<String, StepStatus> steps,
-    BiFunction<Criterion, Facts, Finding> evaluator) {
+    BiFunction<Criterion, Facts, Finding> evaluator,
+    SentRequests kept) {
   private static final Comparator<Anchored> BY_TIME =
       Comparator.comparing(anchored -> anchored.when().start());
 
   /** Returns when one of the agencies that owe a step was asked; empty if it has yet to be. */
   Optional<Anchored> of(StepStatus returns, String agency) {
     Step step = returns.step();
+    Optional<Anchored> beforeMove = kept.requested(step, review, agency);
+    if (beforeMove.isPresent()) {
+      return beforeMove;
+    }
     List<StepStatus> requests =
         type.requestsFor(step.id()).stream().map(duty -> steps.apply(duty.id())).toList();
     Optional<Anchored> sent =
@@ -54,7 +59,9 @@ record RequestTimes(
     // A request that is reported afterwards covers what was entered before it. Silence has no
     // entry.
     Stream<Anchored> later =
-        Stream.concat(opening(step, step), selection(step, agency))
+        Stream.concat(
+                kept.includes(step, review) ? Stream.empty() : opening(step, step),
+                selection(step, agency))
             .filter(event -> event.sequence() == 0 || event.sequence() > start.sequence());
     return Stream.concat(Stream.of(start), later).max(BY_TIME);
   }

@@ -53,6 +53,7 @@ record StepDeadlineBuilder(
     }
     List<StepDeadline> all = new ArrayList<>();
     LastAllowedDay lastAllowed = new LastAllowedDay(barredDays(status.step()));
+    Map<String, List<SentRequests.Given>> kept = requests.kept().dates(status.step(), review);
     for (TimeLimit limit : limits(status.step())) {
       Optional<Finding> only = limit.onlyWhen().map(evaluator);
       if (only.filter(finding -> finding.answer() == Answer.NO).isPresent()) {
@@ -67,9 +68,16 @@ record StepDeadlineBuilder(
       Count common = counter.apply(clock);
       boolean fromRequest = limit.countsFromRequest();
       Function<String, Count> ofAgency =
-          agency ->
-              fromRequest ? counter.apply(clock.withRequest(requests.of(status, agency))) : common;
-      if (fromRequest && done(status) && !status.byAgency().isEmpty()) {
+          agency -> {
+            List<SentRequests.Given> given = kept.get(agency);
+            if (given != null) {
+              return count(status, given.get(0));
+            }
+            return fromRequest
+                ? counter.apply(clock.withRequest(requests.of(status, agency)))
+                : common;
+          };
+      if ((fromRequest || !kept.isEmpty()) && done(status) && !status.byAgency().isEmpty()) {
         all.add(ofAllReturns(status, ofAgency));
       } else {
         for (OwedBy owedBy : owing(status)) {
@@ -86,9 +94,29 @@ record StepDeadlineBuilder(
             .ifPresent(all::add);
       }
     }
+    if (!kept.isEmpty()) {
+      for (OwedBy owedBy : owing(status)) {
+        owedBy
+            .agency()
+            .map(kept::get)
+            .orElse(List.of())
+            .forEach(given -> all.add(due(status, count(status, given), owedBy)));
+      }
+    }
     leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
     escalationDeadlines.of(status).ifPresent(all::add);
-    return all;
+    // An agency's own date stands in for each of the step's limits.
+    return kept.isEmpty() ? all : all.stream().distinct().toList();
+  }
+
+  /** Counts a limit that an agency keeps from before a move to another version. */
+  private Count count(StepStatus status, SentRequests.Given given) {
+    return count(
+        status.step(),
+        given.limit(),
+        clock,
+        Optional.of(given.calculated()),
+        new LastAllowedDay(List.of()));
   }
 
   /** A limit as counted for all who owe its step or, from a request, for one agency. */
@@ -108,11 +136,11 @@ record StepDeadlineBuilder(
       Step step,
       TimeLimit limit,
       TimeLimitCalculator calculator,
-      Optional<CalculatedLimit> unknown,
+      Optional<CalculatedLimit> fixed,
       LastAllowedDay lastAllowed) {
     Optional<ExtensionCalculator.ExtendedDate> extended = extensions.to(step, limit);
     CalculatedLimit calculated =
-        unknown.orElseGet(
+        fixed.orElseGet(
             () ->
                 lastAllowed.apply(
                     calculator.calculate(

@@ -45,6 +45,7 @@ public final class StepReader {
   private final SubjectDuties subjects;
   private final Optional<ReviewEnding> closed;
   private final Optional<CarriedDecision> carried;
+  private final SentRequests sent;
   private final Map<String, Step> byId;
   private final Map<String, StepStatus> cache = new HashMap<>();
 
@@ -63,7 +64,9 @@ public final class StepReader {
       Instant about,
       Map<String, DeemedAnswer> silent,
       Optional<ReviewEnding> ended,
-      Optional<CarriedDecision> carried) {
+      Optional<CarriedDecision> carried,
+      SentRequests sent) {
+    this.sent = sent;
     this.type = type;
     this.carried = carried;
     this.review = review;
@@ -90,7 +93,7 @@ public final class StepReader {
               calculator,
               new ExtensionCalculator(type, review, calculator, extendedBefore),
               new LeadTime(type, this::of, calendar),
-              new RequestTimes(type, review, index, this::of, guards::evaluate),
+              new RequestTimes(type, review, index, this::of, guards::evaluate, sent),
               new EscalationDeadlines(review, index.facts(), calendar, about),
               criterion -> guards.evaluate(criterion, facts),
               about);
@@ -99,7 +102,7 @@ public final class StepReader {
     this.asItWas =
         earlier ->
             new StepReader(
-                framework, type, earlier, index, calendar, about, silent, ended, carried);
+                framework, type, earlier, index, calendar, about, silent, ended, carried, sent);
     this.subjects = new SubjectDuties(index, review, guards::evaluate, deadlinesFor);
   }
 
@@ -218,6 +221,9 @@ public final class StepReader {
    * Whether the request went out: its own step was done or, without one, no earlier step lapsed.
    */
   private boolean wasRequested(Step returns) {
+    if (sent.includes(returns, review)) {
+      return true;
+    }
     List<Step> requests = type.requestsFor(returns.id());
     if (!requests.isEmpty()) {
       return requests.stream().anyMatch(request -> of(request.id()).state() == State.MET);
@@ -371,6 +377,7 @@ public final class StepReader {
         .filter(
             stepStatus ->
                 stepStatus.outcome().map(step::effect).map(OutcomeEffect::closes).orElse(false))
+        .filter(stepStatus -> keptOpenBy(stepStatus).isEmpty())
         .map(
             stepStatus ->
                 new ReviewEnding(
@@ -378,6 +385,33 @@ public final class StepReader {
                     stepStatus.outcomeLabel().orElse(""),
                     rule(step, stepStatus),
                     stepStatus.since().orElseThrow()));
+  }
+
+  /** Returns the completed step because of which an outcome does not end the review. */
+  private Optional<Step> keptOpenBy(StepStatus status) {
+    if (status.state() != State.MET || !(status.step() instanceof Step.Decision decision)) {
+      return Optional.empty();
+    }
+    return status.outcome().stream()
+        .flatMap(outcome -> decision.effect(outcome).unlessDone().stream())
+        .flatMap(id -> type.step(id).stream())
+        .filter(other -> recorded(other).filter(done -> done.state() == State.MET).isPresent())
+        .findFirst();
+  }
+
+  private StepStatus sayingWhyOpen(StepStatus status) {
+    return keptOpenBy(status)
+        .map(
+            done ->
+                status.with(
+                    status
+                        .result()
+                        .labelled(
+                            status.outcomeLabel().orElse("")
+                                + ". The review goes on, because this has been done: “"
+                                + done.doneName()
+                                + "”")))
+        .orElse(status);
   }
 
   private static Rule rule(Step step, StepStatus stepStatus) {
@@ -394,7 +428,7 @@ public final class StepReader {
   private StepStatus computeStatus(Step step) {
     StepStatus status = unlessPublishedEarlier(unlessOvertaken(whileOpen(step)));
     return status.isDone()
-        ? status
+        ? sayingWhyOpen(status)
         : closed()
             .filter(closed -> !closed.stillAllows(step))
             .map(
@@ -488,7 +522,7 @@ public final class StepReader {
     return recorded(step)
         .orElseGet(
             () -> {
-              StepStatus open = guards.guarded(step);
+              StepStatus open = guardedUnlessSent(step);
               if (step instanceof Step.Obligation duty) {
                 return duties.answered(duty, open);
               }
@@ -497,6 +531,13 @@ public final class StepReader {
               }
               return open;
             });
+  }
+
+  /** Nothing that a move puts before a step holds up the requests that had been sent for it. */
+  private StepStatus guardedUnlessSent(Step step) {
+    return sent.includes(step, review)
+        ? StepStatus.withoutDetails(step, State.OPEN, List.of())
+        : guards.guarded(step);
   }
 
   /** If the review was already open, the duty is done as soon as it is owed. */
@@ -547,13 +588,13 @@ public final class StepReader {
             .filter(earlier -> !earlier.isDone())
             .toList();
     if (!missing.isEmpty()) {
-      StepStatus open = duties.answered(duty, guards.guarded(duty));
+      StepStatus open = duties.answered(duty, guardedUnlessSent(duty));
       return duties.owed(duty)
           ? open
           : open.waitingFor(List.of(WaitingReasons.prerequisiteMissing(duty, missing)));
     }
     return duties.asksAny(duty)
-        ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guards.guarded(duty)))
+        ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guardedUnlessSent(duty)))
         : StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of());
   }
 

@@ -131,6 +131,10 @@ public record StepStatus(
       return new Result(Optional.empty(), Optional.empty(), sequence, met, provenance);
     }
 
+    Result labelled(String label) {
+      return new Result(outcome, Optional.of(label), sequence, met, provenance, fellShort, origin);
+    }
+
     public Result with(Provenance other) {
       return new Result(outcome, outcomeLabel, sequence, met, other, fellShort, origin);
     }

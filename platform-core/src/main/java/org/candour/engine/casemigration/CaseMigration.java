@@ -30,7 +30,7 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
 
   /** Returns the event that records the migration. */
   public CaseMigrated entry() {
-    return new CaseMigrated(to.version(), ids(open()));
+    return new CaseMigrated(to.version(), ids(open()), true);
   }
 
   private static Set<String> ids(Stream<ReviewStatus> reviews) {
@@ -71,6 +71,17 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
     Stream.concat(open(), now.caseDuties().stream())
         .forEach(review -> against.addAll(pending.in(review)));
     open().forEach(review -> against.addAll(missingFromTarget(review)));
+    open()
+        .forEach(
+            review ->
+                to.pathway(review.type().id())
+                    .ifPresent(
+                        type ->
+                            against.addAll(
+                                new WithdrawnRequests(review, Optional.of(type), to).reasons())));
+    now.caseDuties()
+        .ifPresent(
+            duties -> against.addAll(new WithdrawnRequests(duties, to.ofCase(), to).reasons()));
     return List.copyOf(against);
   }
 

@@ -44,6 +44,7 @@ import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.SentRequests;
 import org.candour.engine.assessment.SetAsideReviews;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepReader;
@@ -255,7 +256,8 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
                         at,
                         silent,
                         ended,
-                        carried));
+                        carried,
+                        move.map(SentRequests::keptBy).orElse(SentRequests.NONE)));
     List<StepStatus> underVersion =
         EarliestDates.apply(type, ClosureCap.apply(type, steps.all(), about));
     List<Reopening> reopenings = new ArrayList<>();

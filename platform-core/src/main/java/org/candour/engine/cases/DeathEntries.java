@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
@@ -12,6 +13,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -187,10 +189,13 @@ public record DeathEntries(Framework framework, Assessment assessment, List<Jour
     if (all.stream().anyMatch(ofReviews::contains)) {
       return all.stream().filter(ofReviews::contains);
     }
+    Set<String> foreign =
+        meaning.isBuiltIn() ? FactUse.foreignTo(assessment.types(), framework) : Set.of();
     return all.stream()
         .filter(
             fact ->
-                all.size() == 1 || !(assessment.facts().of(fact.id()) instanceof Value.NotKnown));
+                (all.size() == 1 && !foreign.contains(fact.id()))
+                    || !(assessment.facts().of(fact.id()) instanceof Value.NotKnown));
   }
 
   /** Whether the rest of a proposal leaves the case's facts in agreement with these details. */

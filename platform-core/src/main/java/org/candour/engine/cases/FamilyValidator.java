@@ -133,7 +133,8 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
   private boolean hasValidAnswers(FamilyEvent event) {
     List<Field> fields =
         event.member().equals(Family.SUBJECT)
-            ? FamilyFields.ofSubject(context.framework())
+            ? FamilyFields.ofSubject(
+                context.framework(), context.assessment().types(), context.assessment().facts())
             : family.fieldsOf(event.member());
     List<Reason> reasons = new ArrayList<>();
     new TreeMap<>(event.answers())

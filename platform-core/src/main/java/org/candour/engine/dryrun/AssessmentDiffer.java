@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.candour.domain.body.Register;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
@@ -21,9 +23,11 @@ import org.candour.engine.dryrun.CaseDifference.Kind;
 /**
  * Compares a case's assessments under two framework versions at the same instant.
  *
- * @param agencies the agencies of the second version
+ * @param frameworks every version that the reviews follow
+ * @param to the second version
  */
-public record AssessmentDiffer(Assessment before, Assessment after, Register agencies) {
+public record AssessmentDiffer(
+    Assessment before, Assessment after, FrameworkHistory frameworks, Framework to) {
 
   /** Returns all differences, by review and in step order. */
   public List<CaseDifference> all() {
@@ -85,6 +89,7 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
 
   /** Names who takes on an agency's work. Empty if the version still has that agency. */
   private Optional<String> heirOf(String agency) {
+    Register agencies = to.register();
     if (agencies.agency(agency).isPresent()) {
       return Optional.empty();
     }
@@ -104,9 +109,26 @@ public record AssessmentDiffer(Assessment before, Assessment after, Register age
         .map(status -> status.step().id())
         .distinct()
         .flatMap(
-            id ->
-                step(review, before.flatMap(r -> r.step(id)), after.flatMap(r -> r.step(id)))
-                    .stream());
+            id -> {
+              List<CaseDifference> found =
+                  step(review, before.flatMap(r -> r.step(id)), after.flatMap(r -> r.step(id)));
+              return Stream.concat(
+                  found.stream(),
+                  before.stream()
+                      .flatMap(
+                          was -> after.stream().flatMap(is -> terms(was, is, id, found).stream())));
+            });
+  }
+
+  private List<CaseDifference> terms(
+      ReviewStatus was, ReviewStatus is, String id, List<CaseDifference> found) {
+    Optional<StepStatus> old = was.step(id).filter(step -> !step.isDone());
+    Optional<StepStatus> now = is.step(id).filter(step -> !step.isDone());
+    return old.isPresent() && now.isPresent()
+        ? new StepTermsDiffer(
+                frameworks.version(was.version()).orElseThrow(), to, was, is, before.facts())
+            .of(old.get(), now.get(), found)
+        : List.of();
   }
 
   private List<CaseDifference> step(

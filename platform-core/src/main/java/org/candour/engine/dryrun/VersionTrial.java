@@ -64,17 +64,13 @@ public record VersionTrial(FrameworkHistory frameworks, Framework to) {
       return new CaseTrialResult(true, List.of(), List.of());
     }
     List<Reason> against = migration.blockingReasons();
-    return against.isEmpty()
-        ? new CaseTrialResult(
-            false,
-            List.of(),
-            new AssessmentDiffer(
-                    before,
-                    new CaseAssessor(knowing.plus(entry(migration, now)), now, now)
-                        .assessStatusOnly(),
-                    to.register())
-                .all())
-        : new CaseTrialResult(false, against, List.of());
+    List<CaseDifference> differences = new ArrayList<>(new LostQuorums(knowing, before, to).all());
+    if (against.isEmpty()) {
+      Assessment after =
+          new CaseAssessor(knowing.plus(entry(migration, now)), now, now).assessStatusOnly();
+      differences.addAll(new AssessmentDiffer(before, after, frameworks, to).all());
+    }
+    return new CaseTrialResult(false, against, differences);
   }
 
   private JournalEntry entry(CaseMigration migration, Instant now) {

@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
 
 /** The details that can be recorded about a person. They are the same in every framework. */
 public final class FamilyFields {
@@ -148,12 +153,31 @@ public final class FamilyFields {
     return OF_SUBJECT;
   }
 
-  /** Returns the details of the subject that the framework does not already ask for as facts. */
-  public static List<Field> ofSubject(Framework framework) {
-    boolean asksDeath = framework.factMeaning(Meaning.SUBJECT_DEATH).isPresent();
+  /**
+   * Returns the details of the subject that a case does not hold as facts. A fact that only other
+   * types of review use replaces no detail, unless the case has an answer to it.
+   */
+  public static List<Field> ofSubject(Framework framework, List<ReviewType> types, Facts recorded) {
+    List<Field> rivals =
+        framework.facts().values().stream().filter(fact -> fact.meaning().isBuiltIn()).toList();
+    if (rivals.isEmpty()) {
+      return OF_SUBJECT;
+    }
+    Set<String> used = FactUse.usedBy(types, framework);
+    Set<Meaning> held =
+        rivals.stream()
+            .filter(
+                fact ->
+                    used.contains(fact.id()) || !(recorded.of(fact.id()) instanceof Value.NotKnown))
+            .map(Field::meaning)
+            .collect(Collectors.toSet());
     return OF_SUBJECT.stream()
-        .filter(field -> !(asksDeath && field.equals(DATE_OF_DEATH)))
-        .filter(field -> factFor(field.id(), framework).isEmpty())
+        .filter(
+            field ->
+                !held.contains(
+                    field.equals(DATE_OF_DEATH)
+                        ? Meaning.SUBJECT_DEATH
+                        : SUBJECT_FACTS.getOrDefault(field.id(), Meaning.UNKNOWN)))
         .toList();
   }
 

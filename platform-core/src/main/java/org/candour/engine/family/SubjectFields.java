@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Meanings;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
@@ -85,6 +87,16 @@ public record SubjectFields(Framework framework) {
                 isInReferral(fact, types)
                     || (fact.meaning().describesSubject()
                         && !isInReferral(fact, framework.reviews().values())))
+        .toList();
+  }
+
+  /** Returns those that a referral asks for. It leaves out any for which no review has a use. */
+  public List<Field> askedAtReferral(ReviewType type) {
+    Set<String> used = FactUse.usedBy(List.of(type), framework);
+    return askedBy(List.of(type)).stream()
+        .filter(
+            fact ->
+                used.contains(fact.id()) || FactUse.usedByReviews(framework).contains(fact.id()))
         .toList();
   }
 

@@ -64,7 +64,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
                             "version",
                             "Version " + other.sent().version() + " is already awaiting approval.")
                         .withRemedy("It must be approved or returned first.")));
-    if (!startsAtOnce(policySent.from(), context.today())) {
+    if (!startsAtOnce(policySent.from())) {
       requireFutureDate(policySent.from());
     }
     if (policySent.from().isAfter(context.today().plusYears(2))) {
@@ -78,10 +78,8 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
 
   /** Version numbers must increase, and no two versions may be scheduled for the same day. */
   private void checkNumberAndDateFree(PolicySubmitted policySent) {
-    if (policySent.from().isAfter(context.today()) || !context.people().withoutCases()) {
-      EffectiveDateCheck.of(context.people().frameworks(), policySent.from())
-          .forEach(this::against);
-    }
+    EffectiveDateCheck.of(context.people().frameworks(), policySent.from(), context.today())
+        .forEach(this::against);
     if (context.people().frameworks().newest() >= policySent.version()) {
       against(
           Reason.integrity("version", "Version " + policySent.version() + " already exists.")
@@ -89,12 +87,10 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     }
   }
 
-  /** Until its first case, a partnership's policy can start on the day that it is sent. */
-  private boolean startsAtOnce(LocalDate from, LocalDate sentOn) {
+  private boolean startsAtOnce(LocalDate from) {
     return context.people().withoutCases()
-        && !from.isBefore(sentOn)
-        && context.people().frameworks().on(context.today()).stream()
-            .noneMatch(current -> current.inForceFrom().isAfter(from));
+        && EffectiveDateCheck.canStartAtOnce(
+            from, context.today(), context.people().frameworks(), context.today());
   }
 
   /**
@@ -124,9 +120,11 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
         requirePendingVersion(policyApproved.version(), policyApproved.text());
     proposed.ifPresent(
         proposedVersion -> {
-          LocalDate from = proposedVersion.sent().from();
-          if (!from.isAfter(context.today())
-              && !startsAtOnce(from, proposedVersion.entry().metadata().happened().day())) {
+          if (EffectiveDateCheck.hasPassed(
+              proposedVersion,
+              context.people().frameworks(),
+              context.people().withoutCases(),
+              context.today())) {
             against(
                 Reason.integrity(
                         "from",

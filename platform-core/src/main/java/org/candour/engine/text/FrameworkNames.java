@@ -190,7 +190,13 @@ public final class FrameworkNames {
   private static String seat(Framework framework, String body, String seat) {
     return framework
         .body(body)
-        .map(b -> b.seat(seat).map(Seat::name).orElse(seat) + ", " + b.name())
+        .map(
+            b ->
+                b.seat(seat)
+                        .map(Seat::name)
+                        .orElseGet(() -> Sentence.ofId(seat) + " (no longer in the policy)")
+                    + ", "
+                    + b.name())
         .orElse(seat);
   }
 }

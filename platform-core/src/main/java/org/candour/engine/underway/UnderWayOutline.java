@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -140,7 +141,8 @@ public final class UnderWayOutline {
    * Returns the date of death as a detail of each subject, unless the policy holds it as a fact.
    */
   public List<Field> subjectDetails() {
-    return name().isPresent() && FamilyFields.ofSubject(framework).contains(Deaths.DATE)
+    return name().isPresent()
+            && FamilyFields.ofSubject(framework, List.of(type), Facts.none()).contains(Deaths.DATE)
         ? List.of(Deaths.DATE)
         : List.of();
   }

@@ -118,11 +118,16 @@ final class DecisionInputs extends TypeInputs {
 
   @Override
   List<Effect> effects() {
+    Effect outcomes =
+        new Effect(
+            "Outcomes",
+            "It starts with one outcome that goes on and one that ends the review. You can change them on the next page.");
+    Effect returns =
+        new Effect(
+            "Returns",
+            "The decision does not wait for the agencies’ returns. To close them when it is made, select the returns and change “Until when are returns needed?”");
     return type == StepType.DECISION
-        ? List.of(
-            new Effect(
-                "Outcomes",
-                "It starts with one outcome that goes on and one that ends the review. You can change them on the next page."))
+        ? (place.returnsBeside(type).isEmpty() ? List.of(outcomes) : List.of(outcomes, returns))
         : List.of(
             new Effect(
                 "Approved", "The review goes on. The steps after the decision wait for this."),
@@ -156,11 +161,7 @@ final class DecisionInputs extends TypeInputs {
       changed.open("options").set(GO_AHEAD, "Go ahead").set("stop", "Do not go ahead");
     }
     if (isNew()) {
-      place.returnsBeside(type).stream()
-          .filter(id -> !place.isStatutory(id))
-          .filter(id -> !document.order(path.parent()).leadingTo(path.key()).contains(id))
-          .forEach(
-              id -> document.open(path.parent().child(id)).putIfAbsent("needed until", path.key()));
+
       boolean approval = type == StepType.APPROVAL;
       String wording = approval ? "Why is it being sent back?" : "Reasons for the decision";
       ask(entries, document, path, "reasons", wording, "text")

@@ -174,7 +174,7 @@ final class DutyInputs extends TypeInputs {
             .set("personal", "no")
             .set("must be", "yes");
       }
-      case ACTION_PLAN -> addActionPlan(document, path);
+      case ACTION_PLAN -> addActionPlan(entries, document, path);
       default -> {}
     }
   }
@@ -191,15 +191,16 @@ final class DutyInputs extends TypeInputs {
     return document.add(PolicyPath.of("posts"), name, role);
   }
 
-  private static void addActionPlan(PolicyDocument document, PolicyPath path) {
+  private void addActionPlan(Entries entries, PolicyDocument document, PolicyPath path) {
     PolicyNode plan = document.open(path).set("makes", "actions");
     plan.open("answers").set("agreed", "Agreed").set("none-needed", "No actions are needed");
     PolicyNode progress =
-        addAfter(document, path, "Report progress on the actions").set("reports on actions", "yes");
+        addAfter(entries, document, path, "Report progress on the actions")
+            .set("reports on actions", "yes");
     progress.set("after", List.of(Map.of(path.key(), List.of("agreed"))));
     progress.set(
         "limits", List.of(PolicyNode.empty().set("every", "3 months").set("of", path.key())));
-    addAfter(document, path, "Check the impact of a completed action")
+    addAfter(entries, document, path, "Check the impact of a completed action")
         .remove("stage")
         .set("for each", "completed action")
         .set("check after", "6 months")
@@ -207,9 +208,18 @@ final class DutyInputs extends TypeInputs {
         .set("set by case", "Each check has its own date.");
   }
 
-  private static PolicyNode addAfter(PolicyDocument document, PolicyPath plan, String name) {
+  /** The step shares the plan's rule only if that does not name the plan. */
+  private PolicyNode addAfter(
+      Entries entries, PolicyDocument document, PolicyPath plan, String name) {
     PolicyNode added = StepOrder.setName(PolicyNode.empty(), "duty", name);
     added.putAll(document.open(plan).only(List.of("who", "rule", "stage", "even when closed")));
-    return document.open(plan.parent().child(document.add(plan.parent(), name, added)));
+    PolicyNode step = document.open(plan.parent().child(document.add(plan.parent(), name, added)));
+    String says = document.open(plan).text("says");
+    String own = says.replace("“" + entries.text(NAME) + "”", "“" + name + "”");
+    if (!own.equals(says)) {
+      new SourceInputs(place.policy)
+          .defineRule(entries, document, step, own, document.open(plan).text("level"));
+    }
+    return step;
   }
 }

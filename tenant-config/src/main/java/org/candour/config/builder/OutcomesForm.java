@@ -326,7 +326,7 @@ public final class OutcomesForm extends BuilderForm {
     String answer = entries.text(field);
     String name = "“" + option.text("name") + "”";
     if (entries.changed(row.field(NEXT))) {
-      option.remove("closes", "called", REOPENS, COUNTS_AS, LEADS_TO);
+      option.remove("closes", "unless done", "called", REOPENS, COUNTS_AS, LEADS_TO);
     }
     String[] parts = answer.split(SEPARATOR, 2);
     String detail = parts.length > 1 ? parts[1] : "";

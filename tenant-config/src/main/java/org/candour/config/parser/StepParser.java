@@ -378,12 +378,21 @@ final class StepParser {
         rule,
         concepts,
         leadsTo,
-        sequel(section),
+        optionEffect(section),
         section.optionalString("called").filter(called -> !called.isBlank()),
         leadsTo.or(
             () ->
                 UndeclaredMeanings.ofOutcome(name)
                     .filter(kind -> concepts.contains(DecisionOption.STATUTORY))));
+  }
+
+  private OutcomeEffect optionEffect(YamlSection section) {
+    OutcomeEffect effect = sequel(section);
+    List<String> unlessDone = section.texts("unless done").stream().map(steps::check).toList();
+    if (!effect.closes() && !unlessDone.isEmpty()) {
+      section.reportError(Kind.NOT_TOGETHER, "unless done", "closes: no");
+    }
+    return new OutcomeEffect(effect.reopens(), effect.closes(), unlessDone);
   }
 
   private OutcomeEffect sequel(YamlSection section) {

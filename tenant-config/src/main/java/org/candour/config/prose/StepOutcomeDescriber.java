@@ -168,7 +168,16 @@ record StepOutcomeDescriber(
     return (effect.reopens().isEmpty()
             ? ""
             : "; these steps and all that follow them are repeated: " + again)
-        + (effect.closes() ? "; this ends the review" : "");
+        + (effect.closes() ? "; this ends the review" : "")
+        + (effect.unlessDone().isEmpty()
+            ? ""
+            : ", unless "
+                + Sentence.or(
+                    effect.unlessDone().stream()
+                        .map(id -> FrameworkDisplayNames.step(type, id))
+                        .map(FrameworkDisplayNames::quoted)
+                        .toList())
+                + " has been completed");
   }
 
   private void decision(Step.Decision decision) {

@@ -18,6 +18,7 @@ import org.candour.config.form.ReturnQuestions;
 import org.candour.config.form.SectionNames;
 import org.candour.config.form.SharedRule;
 import org.candour.config.parser.NationalRuleParser;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
@@ -84,13 +85,17 @@ final class ChangeFinder {
           CaseDifference.Kind.SOONER,
           CaseDifference.Kind.LATER,
           CaseDifference.Kind.DATED,
-          CaseDifference.Kind.UNDATED);
+          CaseDifference.Kind.UNDATED,
+          CaseDifference.Kind.TIME_LIMIT);
+  private static final Set<CaseDifference.Kind> OF_PANELS =
+      Set.of(CaseDifference.Kind.PANEL, CaseDifference.Kind.QUORUM, CaseDifference.Kind.NO_QUORUM);
 
   private final DraftComparison comparison;
   private final EditablePolicy before;
   private final EditablePolicy after;
   private final FormErrorFormatter names;
   private final List<Departure> departures;
+  private final SharedParts shared;
   private final List<Found> found = new ArrayList<>();
 
   ChangeFinder(DraftComparison comparison) {
@@ -99,6 +104,7 @@ final class ChangeFinder {
     this.after = comparison.text();
     this.names = FormErrorFormatter.of(comparison.draft(), comparison.base());
     this.departures = comparison.departures();
+    this.shared = new SharedParts(comparison.oldFramework(), comparison.framework());
   }
 
   List<Found> all() {
@@ -115,10 +121,14 @@ final class ChangeFinder {
               Risk.REMOVAL,
               difference ->
                   difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS
-                      && difference.owes().equals(heir)));
+                      && difference.owes().equals(heir),
+              List.of()));
     }
     compareSection(PolicyPath.ROOT);
     compareUnattachedRules();
+    comparison.framework().pathways().forEach(this::compareOrderOfQuestions);
+    listOfferedDetails(true, "is no longer used by any review, so any case can record it");
+    listOfferedDetails(false, "can now be recorded only in the reviews that use it");
     Set<String> texts = found.stream().map(Found::text).collect(Collectors.toSet());
     Set<String> seen = new HashSet<>();
     return found.stream()
@@ -129,6 +139,43 @@ final class ChangeFinder {
                     || !texts.contains(change.text().replace(REWORDED, "")))
         .filter(change -> seen.add(change.text()))
         .toList();
+  }
+
+  /** Two mappings are equal in any order, so comparing sections does not find this. */
+  private void compareOrderOfQuestions(ReviewType type) {
+    PolicyPath steps = PolicyPath.of(PathwayGraph.stepsPath(type));
+    List<PolicyPath> forms = new ArrayList<>(List.of(steps.parent().child("referral")));
+    type.steps().forEach(step -> forms.add(steps.child(step.id())));
+    for (PolicyPath form : forms) {
+      PolicyNode old = before.at(form).get("asks");
+      PolicyNode now = after.at(form).get("asks");
+      List<String> details = after.at(form).texts("facts");
+      Predicate<String> ordered = id -> old.has(id) && now.has(id) && !details.contains(id);
+      if (!old.keys().stream()
+          .filter(ordered)
+          .toList()
+          .equals(now.keys().stream().filter(ordered).toList())) {
+        add(
+            form.child("asks"),
+            Risk.WORDING,
+            in(form) + "the questions are in a different order",
+            true);
+      }
+    }
+  }
+
+  private void listOfferedDetails(boolean gained, String change) {
+    shared
+        .offeredDifferently(gained)
+        .forEach(
+            (fact, types) ->
+                found.add(
+                    new Found(
+                        "Case detail “" + name(after.at("facts").get(fact), fact) + "” " + change,
+                        Kind.CHANGED,
+                        Risk.SETTING,
+                        difference -> false,
+                        types)));
   }
 
   /** A form can write the same list in another order, or a sole item as a list. */
@@ -156,7 +203,14 @@ final class ChangeFinder {
           Stream.of(old, now)
               .allMatch(section -> !section.has(key) || section.get(key).isMapping());
       if (KeyGroup.TITLES.contains(key) && old.has(key) && now.has(key)) {
-        add(at, Risk.WORDING, "“" + old.get(key) + "” is renamed “" + now.get(key) + "”", false);
+        // The same question can be on several forms.
+        boolean question = !at.isRoot() && at.parent().endsWith("asks");
+        String form = question ? in(at.parent().parent()) : "";
+        add(
+            at,
+            Risk.WORDING,
+            form + "“" + old.get(key) + "” is renamed “" + now.get(key) + "”",
+            question);
       } else if (sections && MEMBERS.containsKey(key)) {
         compareMembers(path, MEMBERS.getOrDefault(key, ""), old.get(key), now.get(key));
       } else if (sections && key.equals("referral")) {
@@ -629,8 +683,45 @@ final class ChangeFinder {
             kind(risk),
             national ? Risk.NATIONAL_RULE : risk,
             difference ->
-                steps.contains(List.of(difference.review(), difference.step()))
-                    && (at.isStep()
-                        || DATES.contains(difference.kind()) == at.endsWith("limits"))));
+                OF_PANELS.contains(difference.kind())
+                    ? changesPanel(at, risk, difference)
+                    : steps.contains(List.of(difference.review(), difference.step()))
+                        && (at.isStep()
+                            || DATES.contains(difference.kind()) == at.endsWith("limits")),
+            shared.typesUsing(at)));
+  }
+
+  /**
+   * Returns whether a change at a path accounts for a difference in the panel that takes a step.
+   */
+  private boolean changesPanel(PolicyPath at, Risk risk, CaseDifference difference) {
+    return comparison.oldFramework().pathways().stream()
+        .filter(type -> difference.review().equals(type.isOfCase() ? "" : type.name()))
+        .flatMap(
+            type ->
+                Stream.concat(
+                    type.steps().stream(),
+                    comparison.framework().pathway(type.id()).stream()
+                        .flatMap(now -> now.steps().stream())))
+        .filter(step -> step.name().equals(difference.step()))
+        .flatMap(step -> step.owner().bodyId().stream())
+        .map(PolicyPath.of("bodies")::child)
+        .filter(at::isWithin)
+        .anyMatch(
+            panel ->
+                switch (difference.kind()) {
+                  case QUORUM ->
+                      Stream.of("quorum", "recommended quorum", "business")
+                          .map(panel::child)
+                          .anyMatch(at::isWithin);
+                  case NO_QUORUM ->
+                      risk == Risk.REMOVAL
+                          ? at.equals(panel) || at.isWithin(panel.child("seats"))
+                          : at.endsWith("agency") || at.endsWith("held by");
+                  default ->
+                      Stream.of("seats", "chair", "decides by", "business")
+                          .map(panel::child)
+                          .anyMatch(at::isWithin);
+                });
   }
 }

@@ -19,8 +19,10 @@ import org.candour.engine.dryrun.CaseDifference;
  * One change that a draft makes, for its approver.
  *
  * @param effect what it would do to live cases that were moved to the new version; empty if nothing
+ * @param types the names of the types of review that share what it changes; empty if it changes
+ *     nothing that is shared
  */
-public record ChangeLine(String text, Risk risk, String effect) {
+public record ChangeLine(String text, Risk risk, String effect, List<String> types) {
   private static final int MAX_SUMMARY_LINES = 12;
 
   /** Why a change deserves attention, most serious first. */
@@ -50,7 +52,8 @@ public record ChangeLine(String text, Risk risk, String effect) {
    *
    * @param causes tests whether a difference in a live case is due to it
    */
-  record Found(String text, Kind kind, Risk risk, Predicate<CaseDifference> causes) {}
+  record Found(
+      String text, Kind kind, Risk risk, Predicate<CaseDifference> causes, List<String> types) {}
 
   /** Groups the changes by kind, each group with its riskiest first. */
   static Map<Kind, List<ChangeLine>> grouped(
@@ -73,7 +76,8 @@ public record ChangeLine(String text, Risk risk, String effect) {
                         difference ->
                             difference.step().equals(step)
                                 && changes.stream()
-                                    .noneMatch(change -> change.causes().test(difference)))));
+                                    .noneMatch(change -> change.causes().test(difference)),
+                        List.of())));
     Map<Kind, List<ChangeLine>> groups = new EnumMap<>(Kind.class);
     for (Found change : all) {
       groups.computeIfAbsent(change.kind(), kind -> new ArrayList<>()).add(of(change, cases));
@@ -88,10 +92,17 @@ public record ChangeLine(String text, Risk risk, String effect) {
   }
 
   private static ChangeLine of(Found change, List<List<CaseDifference>> cases) {
-    long affected = count(cases, change.causes());
+    Predicate<CaseDifference> losesQuorum =
+        difference -> difference.kind() == CaseDifference.Kind.NO_QUORUM;
+    long stranded = count(cases, change.causes().and(losesQuorum));
+    long affected = count(cases, change.causes().and(losesQuorum.negate()));
     long overdue = count(cases, change.causes().and(CaseDifference::overdue));
     List<String> effect = new ArrayList<>();
-    Risk risk = affected > 0 ? Risk.AFFECTS_CASES : change.risk();
+    Risk risk = affected + stranded > 0 ? Risk.AFFECTS_CASES : change.risk();
+    if (stranded > 0) {
+      effect.add(
+          Plural.count(stranded, "live case", "live cases") + " cannot reach a quorum until moved");
+    }
     if (overdue > 0) {
       risk = Risk.MAKES_OVERDUE;
       effect.add(Plural.count(overdue, "live case falls", "live cases fall") + " due at once");
@@ -104,7 +115,10 @@ public record ChangeLine(String text, Risk risk, String effect) {
               + Plural.choose(others, " live case changes", " live cases change"));
     }
     return new ChangeLine(
-        change.text(), Collections.min(List.of(risk, change.risk())), String.join(" and ", effect));
+        change.text(),
+        Collections.min(List.of(risk, change.risk())),
+        String.join(" and ", effect),
+        change.types());
   }
 
   private static long count(List<List<CaseDifference>> cases, Predicate<CaseDifference> test) {

@@ -91,12 +91,16 @@ public final class Author {
    * Submits a form as it opened, with some fields changed. Each is written as {@code name: a|b}.
    */
   BuilderForm.Result submit(String path, String... fields) {
+    return submit(policy, path, typed(fields));
+  }
+
+  static FormValues typed(String... fields) {
     FormValues typed = new FormValues();
     for (String field : fields) {
       String[] parts = field.split(": ", 2);
       typed.putAll(parts[0], List.of(parts[1].split("\\|", -1)));
     }
-    return submit(policy, path, typed);
+    return typed;
   }
 
   static BuilderForm.Result submit(EditablePolicy policy, String path, FormValues typed) {

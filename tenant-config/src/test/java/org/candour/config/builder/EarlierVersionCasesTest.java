@@ -175,9 +175,18 @@ class EarlierVersionCasesTest {
     assertThat(moved.assessment().findings()).isEqualTo(expected.assessment().findings());
     assertThat(
             new AssessmentDiffer(
-                    expected.assessment(), moved.assessment(), moved.framework().register())
+                    expected.assessment(),
+                    moved.assessment(),
+                    expected.caseFile().frameworks(),
+                    moved.framework())
                 .all())
-        .filteredOn(difference -> difference.kind() != CaseDifference.Kind.DONE_AND_GONE)
+        .filteredOn(
+            difference ->
+                !Set.of(
+                        CaseDifference.Kind.DONE_AND_GONE,
+                        CaseDifference.Kind.FORM,
+                        CaseDifference.Kind.PROCEDURE)
+                    .contains(difference.kind()))
         .isEmpty();
   }
 

@@ -18,7 +18,9 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.example.PlayedReview;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.StepType;
+import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.CaseMigrationEvent;
@@ -26,6 +28,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.Owner;
@@ -56,6 +59,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that outcome, both at once and when the open work is late. It also moves the case to a policy
  * with longer limits, before and after. It replaces each review, and hands over wherever it can.
  *
+ * <p>Wherever agencies have been asked, it also moves the case to a policy that has a new task
+ * before their returns, and then does that task. Each request must stay open, with the same date.
+ *
  * <p>Each unfinished task must keep its first due date, and stay late if it was. The steps that
  * answer a decision or a draft are left out, because answering the next one is new work. Every
  * missed deadline must still be on record and in the figures, and every return must still be shown.
@@ -76,6 +82,8 @@ class NothingRestartsInvariantTest {
   private int compared;
   private int returnsCompared;
   private int handovers;
+  private int requestsCompared;
+  private Optional<Framework> withNewTasks = Optional.empty();
 
   static Stream<String> policies() {
     return Stream.concat(
@@ -93,6 +101,10 @@ class NothingRestartsInvariantTest {
             .replaceAll(limit -> Integer.toString(Integer.parseInt(limit.group()) * 2));
     Framework next =
         PolicyFixtures.parse(longer).withVersion(framework.version() + 1, framework.inForceFrom());
+    withNewTasks =
+        Optional.of(
+            PolicyFixtures.parse(withTaskBeforeReturns(longer, framework))
+                .withVersion(next.version(), next.inForceFrom()));
     Random random = new Random(SEED);
     for (ReviewType type : framework.caseTypes()) {
       if (policy.equals(BUILT) && !type.id().equals("local")) {
@@ -111,6 +123,7 @@ class NothingRestartsInvariantTest {
 
     assertThat(differences).as("seed %d", SEED).isEmpty();
     assertThat(compared).as("deadlines compared").isPositive();
+    assertThat(requestsCompared).as("requests compared").isPositive();
     if (policy.equals(BUILT)) {
       assertThat(List.of(returnsCompared, handovers)).doesNotContain(0);
     }
@@ -126,6 +139,7 @@ class NothingRestartsInvariantTest {
     String decision =
         author.save(
             steps, "type: " + StepType.DECISION, "follows: " + returns, "who: business-manager");
+    author.save(steps + "." + returns, "needed-until: " + decision);
     author.save(
         steps, "type: " + StepType.TASK, "follows: " + decision + "=go-ahead", "name: Review it");
     author.save(
@@ -137,6 +151,87 @@ class NothingRestartsInvariantTest {
     return author.with(
         steps + "." + decision + ".options.defer",
         Map.of("name", "Defer", "reopens", List.of(returns)));
+  }
+
+  private static String withTaskBeforeReturns(String text, Framework framework) {
+    Author author = Author.ofTemplate().withText(text);
+    for (ReviewType type : framework.caseTypes()) {
+      PolicyPath steps = PolicyPath.of(PathwayGraph.stepsPath(type));
+      for (Step step : type.steps()) {
+        if (type.asksForReturn(step) && !step.isReplaced() && step.recurrence().isEmpty()) {
+          String task = "before-" + step.id();
+          List<Object> after =
+              new ArrayList<>(author.policy().at(steps.child(step.id())).items("after"));
+          after.add(task);
+          author
+              .with(
+                  steps.child(task).text(),
+                  Map.of(
+                      "duty",
+                      "Checked " + step.id(),
+                      "who",
+                      framework.businessUnitPosts().stream().sorted().findFirst().orElseThrow(),
+                      "rule",
+                      step.rule().id().value(),
+                      "set by case",
+                      "None is set."))
+              .with(steps.child(step.id()).child("after").text(), after);
+        }
+      }
+    }
+    return author.policy().yaml();
+  }
+
+  /** Moves a case whose agencies have been asked, and then does the tasks that the move added. */
+  private void moveRequests(PlayedReview played) {
+    Framework next = withNewTasks.orElseThrow();
+    ReviewStatus review = played.status();
+    FrameworkHistory both =
+        new FrameworkHistory(List.of(played.caseFile().frameworkOf(review).orElseThrow(), next));
+    int end = played.caseFile().journal().size();
+    JournalEvent move =
+        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review()), true);
+    for (StepStatus was : review.steps()) {
+      String task = "before-" + was.step().id();
+      List<StepDeadline> sent =
+          was.due().stream()
+              .filter(due -> due.isOpen() && due.basis().requested().isPresent())
+              .toList();
+      if (sent.isEmpty() || next.pathway(review.type().id()).orElseThrow().step(task).isEmpty()) {
+        continue;
+      }
+      JournalEvent done =
+          new ProgressEvent.StepDone(
+              review.review(), task, Optional.empty(), Optional.empty(), Map.of());
+      for (Snapshot after :
+          List.of(with(played, both, end, move), with(played, both, end, move, done))) {
+        requestsCompared++;
+        StepStatus is = after.review().step(was.step().id()).orElseThrow();
+        if (is.state() != was.state() || !dates(is.due()).containsAll(dates(sent))) {
+          differences.add(
+              "%s, a move: the request %s was %s, and is %s %s"
+                  .formatted(
+                      review.type().id(),
+                      was.step().id(),
+                      dates(sent),
+                      is.state(),
+                      dates(is.due())));
+        }
+      }
+    }
+  }
+
+  private static List<List<Object>> dates(List<StepDeadline> deadlines) {
+    return deadlines.stream()
+        .map(
+            due ->
+                List.<Object>of(
+                    due.agency(),
+                    due.basis().requested(),
+                    due.day(),
+                    due.extendedFrom(),
+                    due.state()))
+        .toList();
   }
 
   private static List<String> waysBack(Step step) {
@@ -171,6 +266,7 @@ class NothingRestartsInvariantTest {
       }
     }
     later.waitDays(days);
+    moveRequests(later);
     compare("a move", state(later), moved(later, next, later.caseFile().journal().size()), "");
     return later;
   }
@@ -236,7 +332,7 @@ class NothingRestartsInvariantTest {
               opened, new ReviewEvent.ReviewContinued(NEXT, review.review(), duty.decidedAs())));
     }
     JournalEvent move =
-        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review()));
+        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review()), true);
     List<Snapshot> results = new ArrayList<>();
     for (List<JournalEvent> opening : openings) {
       results.add(
@@ -333,7 +429,7 @@ class NothingRestartsInvariantTest {
         played,
         new FrameworkHistory(List.of(first, next)),
         position,
-        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review())));
+        new CaseMigrationEvent.CaseMigrated(next.version(), Set.of(review.review()), true));
   }
 
   /** Returns the case as it would be with these events after so many of its entries. */

@@ -45,9 +45,19 @@ class StepTypesTest {
     String second = add(StepType.ASK_AGENCIES, "", "name: Ask again", "precedes: " + DECISION);
 
     assertThat(review().step(DECISION).orElseThrow().guard().after()).isEmpty();
-    assertThat(List.of(first, second))
-        .allMatch(
-            returns -> author.value(STEPS + "." + returns + ".needed until").equals(DECISION));
+    assertThat(author.value(STEPS + "." + first + ".needed until"))
+        .as("as its author chose")
+        .isEmpty();
+    assertThat(author.value(STEPS + "." + second + ".needed until")).isEqualTo(DECISION);
+  }
+
+  @Test
+  void each_step_of_an_action_plan_has_a_rule_that_names_it() {
+    add(StepType.ACTION_PLAN, "");
+
+    assertThat(review().steps())
+        .hasSize(3)
+        .allSatisfy(step -> assertThat(step.rule().text()).contains(step.taskName()));
   }
 
   @Test

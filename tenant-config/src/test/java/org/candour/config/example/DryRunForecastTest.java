@@ -109,6 +109,7 @@ class DryRunForecastTest {
     }
     assertTrue(kinds.remove(CaseDifference.Kind.LATER));
     kinds.remove(CaseDifference.Kind.SOONER); // deadlines counted back from another date
+    kinds.remove(CaseDifference.Kind.TIME_LIMIT); // limits that have yet to start
     assertEquals(Set.of(), kinds);
   }
 
@@ -157,7 +158,7 @@ class DryRunForecastTest {
         Engine.validate(
             today,
             new Proposal(
-                List.of(new CaseMigrated(number, open)),
+                List.of(new CaseMigrated(number, open, true)),
                 new AtInstant(exampleCase.now()),
                 exampleCase.now(),
                 new Actor(exampleCase.team(), "business unit"),
@@ -173,7 +174,8 @@ class DryRunForecastTest {
         new AssessmentDiffer(
                 stood,
                 Engine.assess(moved, exampleCase.now(), exampleCase.now()),
-                moved.frameworks().version(moved.frameworks().newest()).orElseThrow().register())
+                moved.frameworks(),
+                moved.frameworks().version(moved.frameworks().newest()).orElseThrow())
             .all());
   }
 }

@@ -10,6 +10,8 @@ import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.WordingMismatch;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.dryrun.CaseDifference;
 
 /**
  * View model of a draft's changes, one line each.
@@ -46,6 +48,12 @@ public record ChangeSummary(
         effects.complete()
             ? ""
             : " This is based on the first " + effects.cases().size() + " live cases.";
+    if (effects.cases().stream()
+        .flatMap(List::stream)
+        .anyMatch(found -> found.kind() == CaseDifference.Kind.NO_QUORUM)) {
+      return "Some live cases could no longer reach a quorum unless they are moved to this version. Check the effect on live cases to see which."
+          + scope;
+    }
     return (lines.stream().allMatch(line -> line.effect().isEmpty())
             ? "No due date or task would change in the live cases that can be moved to this version."
             : "Live cases are only affected if they are moved to this version.")
@@ -55,6 +63,11 @@ public record ChangeSummary(
   /** Returns the lines as the suggested summary of the version. */
   public String suggestion() {
     return ChangeLine.summary(lines());
+  }
+
+  /** Names the types of review that share what a line changes; empty if there are none. */
+  public String affects(ChangeLine line) {
+    return line.types().isEmpty() ? "" : "This affects " + Sentence.and(line.types()) + ".";
   }
 
   public List<ChangeLine> lines() {

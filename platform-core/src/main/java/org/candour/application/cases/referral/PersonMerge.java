@@ -14,13 +14,13 @@ import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.FactUse;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
@@ -140,13 +140,15 @@ public record PersonMerge(
   }
 
   private List<ReviewType> types() {
-    return assessment.reviews().stream().map(ReviewStatus::type).toList();
+    return assessment.types();
   }
 
   private List<Difference> differences() {
     List<Difference> all = new ArrayList<>();
     for (Field detail :
-        isNamedInFacts() ? FamilyFields.ofSubject(framework) : FamilyFields.ofRelative(List.of())) {
+        isNamedInFacts()
+            ? FamilyFields.ofSubject(framework, types(), assessment.facts())
+            : FamilyFields.ofRelative(List.of())) {
       if (DETAILS.contains(detail.id()) && !FamilyFields.BEFORE_BIRTH.contains(detail)) {
         all.add(
             new Difference(
@@ -268,7 +270,15 @@ public record PersonMerge(
         .flatMap(type -> type.referral().facts().stream())
         .filter(id -> framework.meanings().of(id) == meaning)
         .findFirst()
-        .or(() -> framework.factMeaning(meaning).map(Field::id))
+        .or(
+            () ->
+                framework
+                    .factMeaning(meaning)
+                    .map(Field::id)
+                    .filter(
+                        id ->
+                            !meaning.isBuiltIn()
+                                || FactUse.usedBy(types(), framework).contains(id)))
         .filter(id -> isNamedInFacts())
         .ifPresentOrElse(
             id -> facts.put(id, new Value.Text(name)),

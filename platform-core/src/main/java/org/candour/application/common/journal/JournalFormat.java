@@ -47,6 +47,7 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.ChairTurn;
 import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.ChallengeSubject;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
@@ -166,6 +167,7 @@ public final class JournalFormat {
             .addMixIn(PublicReferralCommand.AddReferral.class, AddReferralMixin.class)
             .addMixIn(PublicReferralCommand.PersonChoice.class, AddReferralMixin.class)
             .addMixIn(ImportPeople.class, ImportPeopleMixin.class)
+            .addMixIn(CaseMigrationEvent.CaseMigrated.class, CaseMigratedMixin.class)
             .addMixIn(ReviewEvent.CaseOpened.class, CaseOpenedMixin.class)
             .addMixIn(ReviewEvent.ReviewOpened.class, OpenedMixin.class)
             .addMixIn(PublicReferralEvent.PublicReferralRedacted.class, RedactedMixin.class)
@@ -269,6 +271,12 @@ public final class JournalFormat {
   interface CaseOpenedMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<PersonId> lead();
+  }
+
+  /** Omits the flag when it is false, to match entries written before it existed. */
+  interface CaseMigratedMixin {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean keepsRequests();
   }
 
   /** Omits an empty list of skipped steps, to match entries written before the field existed. */

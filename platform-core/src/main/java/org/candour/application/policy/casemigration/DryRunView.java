@@ -79,6 +79,16 @@ public record DryRunView(
         case AGAIN -> quotedStep + "was completed but must be done again";
         case DONE_AND_GONE ->
             quotedStep + "was completed but is no longer required. It stays in the history";
+        case FORM -> quotedStep + "has different questions or outcomes";
+        case PROCEDURE -> quotedStep + "changes in when or how it is done";
+        case TIME_LIMIT -> quotedStep + "has a different time limit, which has not started yet";
+        case PANEL -> quotedStep + "goes to a panel whose members, chair or voting have changed";
+        case QUORUM -> quotedStep + "has a different quorum: " + by;
+        case NO_QUORUM ->
+            quotedStep
+                + "cannot reach a quorum while the case stays on its version, because this version removes "
+                + by
+                + ". Once this version is in force, appoint the new members and move the case. If its meeting has already started, book a later one first";
       };
     }
 
@@ -109,6 +119,8 @@ public record DryRunView(
     return changes.stream()
         .flatMap(change -> change.cases().stream())
         .map(TriedCase::reference)
+        .filter(
+            reference -> staying.stream().noneMatch(stay -> stay.references().contains(reference)))
         .distinct()
         .sorted()
         .toList();

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
+import org.candour.engine.dryrun.CaseDifference;
 
 /**
  * Builds a user's view of a dry run, limited to the cases they can access.
@@ -40,7 +41,10 @@ record DryRunViewBuilder(RequestContext request, Predicate<String> canOpen, bool
             .map(this::change)
             .filter(change -> change.count() > 0)
             .sorted(
-                Comparator.comparing((DryRunView.ChangeView change) -> !change.overdue())
+                Comparator.comparing(
+                        (DryRunView.ChangeView change) ->
+                            change.kind() != CaseDifference.Kind.NO_QUORUM)
+                    .thenComparing(change -> !change.overdue())
                     .thenComparing(change -> -change.count()))
             .toList(),
         found.staying().stream()

@@ -96,20 +96,19 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
                 r -> stay.computeIfAbsent(messageAndRemedy(r), w -> new ArrayList<>()).add(plain));
       } else if (forecast.differences().isEmpty()) {
         unchanged.add(plain);
-      } else {
-        forecast
-            .differences()
-            .forEach(
-                caseDifference ->
-                    add(
-                        changed,
-                        Difference.of(caseDifference),
-                        new Hit(
-                            ofCase.id(),
-                            ofCase.reference(),
-                            caseDifference.from(),
-                            caseDifference.to())));
       }
+      forecast
+          .differences()
+          .forEach(
+              caseDifference ->
+                  add(
+                      changed,
+                      Difference.of(caseDifference),
+                      new Hit(
+                          ofCase.id(),
+                          ofCase.reference(),
+                          caseDifference.from(),
+                          caseDifference.to())));
     }
     return new TrialFindings(
         already,
@@ -164,18 +163,21 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
     Map<String, String> all = new LinkedHashMap<>();
     same.forEach(hit -> all.put(hit.id(), hit.reference()));
     changes.forEach(change -> change.hits().forEach(hit -> all.put(hit.id(), hit.reference())));
+    staying.forEach(reason -> reason.hits().forEach(hit -> all.remove(hit.id())));
     return all;
   }
 
   /** Whether it showed this change to a case, although the dates may since have moved on. */
   boolean foresaw(String caseId, CaseDifference actual) {
-    return changes.stream()
-        .filter(
-            change ->
-                change.what().kind() == actual.kind()
-                    && change.what().review().equals(actual.review())
-                    && change.what().step().equals(actual.step()))
-        .anyMatch(change -> change.hits().stream().anyMatch(hit -> hit.id().equals(caseId)));
+    // A lost quorum comes of staying, and the move is its remedy.
+    return actual.kind() == CaseDifference.Kind.NO_QUORUM
+        || changes.stream()
+            .filter(
+                change ->
+                    change.what().kind() == actual.kind()
+                        && change.what().review().equals(actual.review())
+                        && change.what().step().equals(actual.step()))
+            .anyMatch(change -> change.hits().stream().anyMatch(hit -> hit.id().equals(caseId)));
   }
 
   ByteString serialise() {

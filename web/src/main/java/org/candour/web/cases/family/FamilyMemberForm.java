@@ -57,7 +57,10 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
     if (isSubject()) {
       boolean mayBeUnborn =
           !Family.saysBorn(view.assessment().facts()) && !member.orElseThrow().hasDied();
-      return HideAddressQuestion.without(FamilyFields.ofSubject(view.framework())).stream()
+      return HideAddressQuestion.without(
+              FamilyFields.ofSubject(
+                  view.framework(), view.assessment().types(), view.assessment().facts()))
+          .stream()
           .filter(field -> mayBeUnborn || !FamilyFields.BEFORE_BIRTH.contains(field))
           .toList();
     }

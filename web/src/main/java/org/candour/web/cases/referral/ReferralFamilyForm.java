@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.candour.application.common.command.ReferralCommand;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -15,6 +16,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
@@ -32,7 +34,7 @@ import org.candour.web.common.form.ParsedField;
  * The family and household on a referral form. Each relative is described by their relationship to
  * a subject; the business unit can add further details later.
  */
-record ReferralFamilyForm(Framework framework, FormData submitted) {
+record ReferralFamilyForm(Framework framework, ReviewType type, FormData submitted) {
   static final int SLOTS = 25;
   static final String SUBJECT = "subject-";
 
@@ -78,7 +80,9 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
 
   private FormAnswers subject() {
     return FormAnswers.read(
-        SUBJECT, HideAddressQuestion.without(FamilyFields.ofSubject(framework)), submitted);
+        SUBJECT,
+        HideAddressQuestion.without(FamilyFields.ofSubject(framework, List.of(type), Facts.none())),
+        submitted);
   }
 
   boolean isSubjectUnborn() {

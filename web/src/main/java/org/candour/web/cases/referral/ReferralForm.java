@@ -150,7 +150,7 @@ record ReferralForm(
             && type.referral().facts().stream()
                 .map(framework.meanings()::of)
                 .anyMatch(Meaning::identifiesSubject)
-        ? Optional.of(new ReferralFamilyForm(framework, formData))
+        ? Optional.of(new ReferralFamilyForm(framework, type, formData))
         : Optional.empty();
   }
 
@@ -298,6 +298,12 @@ record ReferralForm(
         .filter(fact -> !isKnown(fact))
         .filter(fact -> fact.meaning() != Meaning.SUBJECT_DEATH || !isKnownToBeAlive())
         .toList();
+  }
+
+  /** Whether the policy says that a question must be answered. */
+  boolean requires(Field field) {
+    return type.referral().askedQuestions().stream()
+        .anyMatch(asked -> asked.field().id().equals(field.id()) && asked.rule().isPresent());
   }
 
   private boolean isKnownToBeAlive() {

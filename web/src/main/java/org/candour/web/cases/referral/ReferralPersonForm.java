@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.engine.family.Deaths;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.SubjectFields;
@@ -300,7 +302,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
     }
     boolean deathIsFact =
         number == 0
-            ? form.framework().factMeaning(Meaning.SUBJECT_DEATH).isPresent()
+            ? !builtInDetails().contains(Deaths.DATE)
             : controls.stream().anyMatch(control -> control.role().equals(FamilyFields.DIED_ON));
     if (!deathIsFact) {
       controls.add(detail(FamilyFields.DIED_ON));
@@ -321,6 +323,10 @@ record ReferralPersonForm(ReferralForm form, int number) {
       aboutFirst().filter(ReferralPersonForm::isHome).forEach(controls::add);
     }
     return controls.stream().map(ReferralControl::unmarked).toList();
+  }
+
+  private List<Field> builtInDetails() {
+    return FamilyFields.ofSubject(form.framework(), List.of(form.type()), Facts.none());
   }
 
   private boolean isAboutAdult() {
@@ -364,7 +370,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
   private Stream<ReferralControl> aboutFirst() {
     return Stream.of(
             factControls().filter(ReferralPersonForm::isDetail),
-            FamilyFields.ofSubject(form.framework()).stream()
+            builtInDetails().stream()
                 .filter(field -> !FamilyFields.BEFORE_BIRTH.contains(field))
                 .filter(
                     field ->

@@ -178,6 +178,7 @@ public record ReferralSectionPage(
           case FamilyFields.RELATED_TO -> isSettled(question.options()) ? "hidden" : "";
           case FamilyFields.DIED_ON ->
               control.inputs().anyMatch(outline.data().fields()::containsKey)
+                      || outline.form().requires(control.field())
                       || !question.error().isEmpty()
                   ? ""
                   : "if-died";

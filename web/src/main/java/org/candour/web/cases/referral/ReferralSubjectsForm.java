@@ -31,7 +31,7 @@ record ReferralSubjectsForm(ReferralFamilyForm family, ReviewType type, Facts of
   }
 
   List<Field> fields() {
-    return subjectFields().askedBy(List.of(type)).stream()
+    return subjectFields().askedAtReferral(type).stream()
         .filter(SubjectFields::isAskedOfEach)
         .toList();
   }

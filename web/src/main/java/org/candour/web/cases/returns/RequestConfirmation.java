@@ -7,6 +7,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.store.admin.SandboxId;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -57,7 +58,7 @@ public record RequestConfirmation(
         receipt.deliveries().stream()
                 .allMatch(delivery -> delivery.reached() && !cannotRespond(delivery))
             && lines.stream().allMatch(line -> line.fix().isEmpty()),
-        note(receipt),
+        note(receipt, SandboxId.isSandbox(view.caller().user().partnership())),
         lines,
         links);
   }
@@ -110,9 +111,12 @@ public record RequestConfirmation(
     return Plural.count(count, "agency", "agencies");
   }
 
-  private static String note(RequestReceipt receipt) {
+  private static String note(RequestReceipt receipt, boolean practice) {
     if (receipt.deliveries().isEmpty()) {
       return "Agencies will see the change when they open their return.";
+    }
+    if (practice) {
+      return "No emails are sent from a practice area. To see the request, act as an agency’s contact.";
     }
     if (receipt.waiting() && !receipt.emailsSent()) {
       return "Once the earlier steps are complete, contact each agency yourself. This service is not set up to send email.";

@@ -45,20 +45,21 @@ public class SandboxController extends AbstractPageController {
           Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
-    return launchFlow(caller()).show();
+    return launchFlow(caller(), false).show();
   }
 
-  private FormFlow launchFlow(Caller caller) {
+  private FormFlow launchFlow(Caller caller, boolean closing) {
     Page layout = Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area");
-    return FormFlow.of("sandbox/outside.vm", layout, form -> launchPage(caller));
+    return FormFlow.of("sandbox/outside.vm", layout, form -> launchPage(caller, closing));
   }
 
-  private SandboxLaunchPage launchPage(Caller caller) {
+  private SandboxLaunchPage launchPage(Caller caller, boolean closing) {
     return SandboxLaunchPage.of(
         Urls.of("p", partnership),
         sandboxService.of(caller.user().partnership()),
         draftService.open(caller.user()).filter(draft -> caller.canManageSettings()),
-        caller.canManageSettings());
+        caller.canManageSettings(),
+        closing);
   }
 
   @POST
@@ -84,13 +85,16 @@ public class SandboxController extends AbstractPageController {
   /** Opens a sandbox with the policy in force or a draft, or closes it. */
   private Response openOrClose(Caller caller, FormData formData) {
     if (formData.text("go").equals("close")) {
+      return launchFlow(caller, true).show();
+    }
+    if (formData.text("go").equals("erase")) {
       String url = Urls.of("p", partnership, "sandbox");
       return sandboxService.close(caller)
           ? PageResponses.redirectTo(url, FlashMessage.SANDBOX_CLOSED)
           : PageResponses.redirectTo(url);
     }
     String draft = formData.text("draft");
-    return launchFlow(caller)
+    return launchFlow(caller, false)
         .submit(
             formData,
             options ->

@@ -16,6 +16,7 @@ import org.candour.web.common.Urls;
  * @param draft the id of the open draft; empty if there is none
  * @param checks the URL of that draft's checks page
  * @param canOpen whether the user may open and close a sandbox
+ * @param closing whether they are asked to confirm that it is to be erased
  */
 public record SandboxLaunchPage(
     String here,
@@ -24,10 +25,14 @@ public record SandboxLaunchPage(
     boolean changed,
     String draft,
     String checks,
-    boolean canOpen) {
-
+    boolean canOpen,
+    boolean closing) {
   static SandboxLaunchPage of(
-      String base, Optional<SandboxRow> sandbox, Optional<DraftView> draft, boolean canOpen) {
+      String base,
+      Optional<SandboxRow> sandbox,
+      Optional<DraftView> draft,
+      boolean canOpen,
+      boolean closing) {
     return new SandboxLaunchPage(
         base + "/sandbox",
         sandbox.map(sandboxRow -> Urls.of("p", sandboxRow.sandbox().value(), "work")).orElse(""),
@@ -38,7 +43,8 @@ public record SandboxLaunchPage(
             .isPresent(),
         draft.map(draftView -> draftView.draft().id()).orElse(""),
         base + "/policy/draft/checks",
-        canOpen);
+        canOpen,
+        closing && canOpen && sandbox.isPresent());
   }
 
   private static boolean isOlder(SandboxPolicyRef text, Optional<DraftView> draft) {

@@ -49,7 +49,8 @@ public record ProposalPage(
   public record Links(
       String action, String policy, String comparison, String versions, String people) {}
 
-  public record Permissions(boolean canApprove, boolean canReturn, boolean canSeeDryRun) {}
+  public record Permissions(
+      boolean canApprove, boolean canReturn, boolean canSeeDryRun, boolean startPassed) {}
 
   /** Returns whether the author's summary says anything other than the list of changes. */
   public boolean hasOwnSummary() {
@@ -120,7 +121,10 @@ public record ProposalPage(
             PolicyUrls.people(caller)),
         view.sha256(),
         new Permissions(
-            view.approves(), view.canReturn(caller), view.isPending() && view.canSeeDryRun(caller)),
+            view.approves() && !view.startPassed(),
+            view.canReturn(caller),
+            view.isPending() && view.canSeeDryRun(caller),
+            view.startPassed()),
         view.isPending() && noApprover ? PolicyApprovers.noApproverMessage(caller.framework()) : "",
         view.policy().map(policyText -> warnings(policyText.text(), read)).orElse(List.of()),
         impact);

@@ -6,6 +6,7 @@ import static org.candour.web.TestPageRenderer.formData;
 import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.common.form.FieldError;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,9 @@ class ReferralFamilyFormTest {
 
   private static ReferralFamilyForm form(String... namesAndValues) {
 
+    Framework framework = new PathwayCaseFixture().caller("manager").framework();
     return new ReferralFamilyForm(
-        new PathwayCaseFixture().caller("manager").framework(), formData(namesAndValues));
+        framework, framework.caseTypes().get(0), formData(namesAndValues));
   }
 
   @Test

@@ -112,6 +112,10 @@ class DraftPagesTest {
   }
 
   private static VersionView version(Status status, boolean approves) {
+    return version(status, approves, false);
+  }
+
+  private static VersionView version(Status status, boolean approves, boolean startPassed) {
     PolicySubmitted sent = new PolicySubmitted(3, LocalDate.of(2026, 2, 1), "00ff", Set.of(ANN));
     List<JournalEntry> journal = new ArrayList<>();
     PageEvents.append(journal, ANN, 2, sent, true);
@@ -134,7 +138,8 @@ class DraftPagesTest {
         Map.of("ann", "Ann Carter"),
         approves,
         status == Status.SCHEDULED,
-        approves ? List.of("A person with the same name wrote in it.") : List.of());
+        approves ? List.of("A person with the same name wrote in it.") : List.of(),
+        startPassed);
   }
 
   @Test
@@ -330,7 +335,8 @@ class DraftPagesTest {
                     new ChangeLine(
                         "Returns: 10 → 7 working days",
                         ChangeLine.Risk.MAKES_OVERDUE,
-                        "1 live case falls due at once"))),
+                        "1 live case falls due at once",
+                        List.of("Rapid review", "Adult review")))),
             List.of(
                 new WordingMismatch(
                     "KE-H-02", "", "Your document says 10.", "Within 10 days.", "")),
@@ -352,6 +358,7 @@ class DraftPagesTest {
             "Return this version if you need one",
             "Changed",
             "Returns: 10 → 7 working days",
+            "This affects Rapid review and Adult review.",
             "1 live case falls due at once",
             "Your document says 10.",
             "Sent by",
@@ -404,6 +411,23 @@ class DraftPagesTest {
   }
 
   @Test
+  void offer_only_to_return_a_version_whose_start_date_has_passed() {
+    String html =
+        page(
+            "proposal.vm",
+            ProposalPage.of(
+                caller(),
+                version(Status.WAITS, true, true),
+                false,
+                ProposalPage.Impact.of(
+                    CHANGES, EXAMPLES, Optional.empty(), List.of(), ChangeSummary.none())));
+
+    assertThat(html)
+        .contains("due to start on 1 February 2026, so it is too late", "Return it")
+        .doesNotContain("value=\"approve\"", "you contributed");
+  }
+
+  @Test
   void say_when_the_policy_is_due_for_review() {
     String policy = "to be reviewed by: 2021-04-30";
 
@@ -447,7 +471,8 @@ class DraftPagesTest {
             Map.of(),
             false,
             false,
-            List.of());
+            List.of(),
+            false);
     for (List<TemplateView> with : List.of(List.of(TEMPLATE), List.<TemplateView>of())) {
       String came =
           with.isEmpty() ? "Supplied with the service" : "Created from the template “The core”";
