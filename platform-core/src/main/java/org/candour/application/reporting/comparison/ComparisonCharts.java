@@ -62,20 +62,18 @@ record ComparisonCharts(Comparison comparison) {
     return Math.round(100.0 * part / Math.max(1, total));
   }
 
-  private Optional<PartnershipFigures> highest(ToDoubleFunction<PartnershipFigures> score) {
-    return all().stream()
-        .max(Comparator.comparingDouble(score))
-        .filter(each -> score.applyAsDouble(each) > 0);
+  private Optional<List<PartnershipFigures>> highest(ToDoubleFunction<PartnershipFigures> score) {
+    return Optional.of(Leaders.of(all(), score)).filter(tied -> !tied.isEmpty());
   }
 
   /** Such as "13 decisions made in Alder". A headline never adds partnerships together. */
   private String most(Measure measure, String noun, String state) {
     return highest(each -> each.count(measure))
         .map(
-            each ->
-                Plural.count(each.count(measure), noun)
+            tied ->
+                Plural.count(tied.get(0).count(measure), noun)
                     + state
-                    + (all().size() > 1 ? " in " + each.shortName() : ""))
+                    + (all().size() > 1 ? " in " + Leaders.eachOf(tied) : ""))
         .orElse("No " + noun + "s" + state);
   }
 
@@ -233,15 +231,15 @@ record ComparisonCharts(Comparison comparison) {
   }
 
   private String timeToPublish() {
-    boolean several = all().stream().filter(each -> daysToPublish(each) > 0).count() > 1;
+    long publishing = all().stream().filter(each -> daysToPublish(each) > 0).count();
     return highest(each -> (double) daysToPublish(each))
         .map(
-            each ->
-                each.shortName()
-                    + " typically publishes "
-                    + Plural.count(daysToPublish(each), "day")
+            tied ->
+                Leaders.subject(tied)
+                    + Plural.choose(tied.size(), " typically publishes ", " typically publish ")
+                    + Plural.count(daysToPublish(tied.get(0)), "day")
                     + " after the referral"
-                    + (several ? ", the longest of these partnerships." : "."))
+                    + (publishing > tied.size() ? ", the longest of these partnerships." : "."))
         .orElse("");
   }
 
@@ -271,10 +269,11 @@ record ComparisonCharts(Comparison comparison) {
         name,
         highest(each -> each.count(Measure.ACTIONS_OVERDUE))
                 .map(
-                    each ->
-                        each.shortName()
+                    tied ->
+                        Leaders.subject(tied)
                             + " had "
-                            + Plural.count(each.count(Measure.ACTIONS_OVERDUE), "overdue action"))
+                            + Plural.count(
+                                tied.get(0).count(Measure.ACTIONS_OVERDUE), "overdue action"))
                 .orElse("No actions were overdue")
             + comparison.atEnd(),
         Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),

@@ -1,11 +1,12 @@
 package org.candour.application.reporting.comparison;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.document.write.chart.Chart;
 import org.candour.document.write.chart.LegendEntry;
 import org.candour.document.write.chart.Plot;
@@ -71,29 +72,31 @@ record DecisionTimesChart(String topic, List<PartnershipFigures> partnerships) {
   }
 
   private String headline(List<Row> rows) {
-    Optional<String> overdue =
-        partnerships.stream()
-            .max(Comparator.comparingInt(each -> each.words().overdue().size()))
-            .flatMap(
-                each ->
-                    each.words().overdueSentence().map(text -> text + " in " + each.shortName()));
-    Stream<String> late =
-        rows.stream()
-            .filter(row -> row.late() > 0)
-            .max(Comparator.comparingDouble(row -> (double) row.late() / row.measured()))
-            .stream()
-            .flatMap(row -> sentence(row).stream());
-    return Stream.concat(overdue.stream(), late)
-        .reduce((first, next) -> first + ". " + next)
-        .orElse("No referral missed its limit");
+    Map<String, List<PartnershipFigures>> overdue = new LinkedHashMap<>();
+    for (PartnershipFigures each : Leaders.of(partnerships, own -> own.words().overdue().size())) {
+      overdue
+          .computeIfAbsent(each.words().overdueSentence().orElseThrow(), text -> new ArrayList<>())
+          .add(each);
+    }
+    Map<String, List<PartnershipFigures>> late = new LinkedHashMap<>();
+    for (Row row : Leaders.of(rows, own -> (double) own.late() / Math.max(1, own.measured()))) {
+      share(row)
+          .ifPresent(
+              share ->
+                  late.computeIfAbsent(share, text -> new ArrayList<>()).add(row.partnership()));
+    }
+    List<String> sentences = new ArrayList<>();
+    overdue.forEach((text, tied) -> sentences.add(text + " in " + Leaders.eachOf(tied)));
+    late.forEach((text, tied) -> sentences.add("In " + Leaders.eachOf(tied) + ", " + text));
+    return sentences.isEmpty() ? "No referral missed its limit" : String.join(". ", sentences);
   }
 
   /** It is worded among the partnership's other types, so that it cannot be taken for them all. */
-  private static Optional<String> sentence(Row row) {
+  private static Optional<String> share(Row row) {
     return row.partnership().timeliness().stream()
         .filter(share -> share.type().equals(row.type()))
         .findFirst()
-        .map(share -> "In " + row.figures().shortName() + ", " + share.sentence());
+        .map(PolicyWords.Share::sentence);
   }
 
   private static Plot plot(List<Row> rows) {
@@ -109,7 +112,7 @@ record DecisionTimesChart(String topic, List<PartnershipFigures> partnerships) {
     int onTime = row.measured() - row.late();
     return new StackedBars.Bar(
         row.figures().shortName(),
-        row.type(),
+        row.type() + (row.overdue() == 0 ? "" : ", " + row.overdue() + " still overdue"),
         List.of(
             new StackedBars.Part(0, onTime, Integer.toString(onTime)),
             new StackedBars.Part(1, row.late(), Integer.toString(row.late()))));

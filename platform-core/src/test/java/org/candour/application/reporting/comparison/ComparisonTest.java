@@ -190,6 +190,51 @@ class ComparisonTest {
     assertThat(charts(STANDARD, usual, usual).get(0).headline()).startsWith("4 decisions made in ");
   }
 
+  @Test
+  void name_every_partnership_in_a_tie_and_no_other() {
+    Years year = years("2025", "").orElseThrow();
+    List<ReviewSummary> rows =
+        Stream.concat(
+                reviews(3, 2024, "none", 800).stream(),
+                reviews(2, 2025, "statutory-review", 20).stream())
+            .toList();
+    PartnershipFigures alder = named("Alder", rows, year);
+    PartnershipFigures birch = named("Birch", rows, year);
+    PartnershipFigures cedar = named("Cedar", reviews(1, 2025, "none", 10), year);
+
+    List<Chart> charts = charts(year, alder, cedar, birch);
+
+    assertThat(charts.get(1).headline())
+        .startsWith(
+            "On 31 December 2025, 3 “Rapid” referrals were overdue in each of Alder and Birch. ")
+        .contains("In each of Alder and Birch, 0 of ")
+        .doesNotContain("Cedar");
+    assertThat(((StackedBars) charts.get(1).plot().orElseThrow()).bars())
+        .map(StackedBars.Bar::detail)
+        .containsExactly("Rapid, 3 still overdue", "Rapid", "Rapid, 3 still overdue");
+    assertThat(charts.get(2).note()).startsWith("Alder and Birch each typically publish 120 days");
+    assertThat(charts.get(3).headline()).startsWith("Alder and Birch each had ");
+    assertThat(charts(year, alder, birch).get(0).headline())
+        .isEqualTo("2 decisions made in each of Alder and Birch");
+    assertThat(charts(year, alder, cedar).get(3).headline()).startsWith("Alder had ");
+  }
+
+  private static PartnershipFigures named(String name, List<ReviewSummary> rows, Years years) {
+    PartnershipFigures own = figures(rows, years, ReviewSummaries.Access.OPEN);
+    return new PartnershipFigures(
+        RecordCopy.with(
+            CALLER,
+            "framework",
+            RecordCopy.with(
+                Northshire.FIRST,
+                "edition",
+                RecordCopy.with(Northshire.FIRST.edition(), "name", name))),
+        own.figures(),
+        own.summaries(),
+        false,
+        Set.of());
+  }
+
   private static PartnershipFigures deciding(int none, int review) {
     return figures(
         Stream.concat(

@@ -1,10 +1,10 @@
 package org.candour.web.reporting.comparison;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
+import org.candour.application.reporting.comparison.Leaders;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.document.write.chart.Chart;
@@ -25,15 +25,12 @@ public record ComparisonPage(
     List<Chart> charts = comparison.charts();
     ComparisonFilter filter = ComparisonFilter.of(comparison);
     Link[] late =
-        comparison.partnerships().stream()
-            .filter(each -> each.count(Measure.LATE) > 0)
-            .max(Comparator.comparingInt(each -> each.count(Measure.LATE)))
+        Leaders.of(comparison.partnerships(), each -> each.count(Measure.LATE)).stream()
             .map(
                 each ->
                     Link.to(
                         "See the late referrals in " + each.name(),
                         listUrl(each) + filter.queryFor(Measure.LATE)))
-            .stream()
             .toArray(Link[]::new);
     return new ComparisonPage(
         filter,
