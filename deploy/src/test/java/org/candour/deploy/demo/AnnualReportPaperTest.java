@@ -18,6 +18,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.history.PastReview;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.reporting.figures.Measure;
@@ -94,7 +95,7 @@ class AnnualReportPaperTest {
             "We held 1 rapid review, which led to a child safeguarding practice review.",
             "We published 1 child safeguarding practice review]",
             "title=Maple",
-            "We have completed the only action",
+            "By 31 March 2011, we had completed the only action",
             "Adults: reviews and learning",
             "[All agencies, 1, 0, 1, 0, 2]",
             "On 31 March 2011, 1 action was overdue",
@@ -117,12 +118,26 @@ class AnnualReportPaperTest {
             "We published no reviews this year",
             "Published April 2019",
             "Concerns were not shared.",
+            "By 31 March 2019, we had completed 0 of 1 action",
             "We concluded 1 Safeguarding Adult Review.",
             "On 31 March 2019, 1 action was in progress",
             Measure.HOW_COUNTED);
     assertThat(paper(DUDLEY, 2019).toString())
         .contains("We published 1 review this year", "We began the period with 1 open referral.")
         .doesNotContain("We concluded");
+  }
+
+  @Test
+  void heads_its_reviews_with_all_that_it_describes() {
+    for (LocalDate received : List.of(LocalDate.of(2015, 5, 4), LocalDate.of(2015, 9, 20))) {
+      fixture.importPublished(
+          DUDLEY, 1, "child-rapid-review", "cspr", received, ActionSummary.Status.REPORTED_DONE);
+    }
+
+    assertThat(paper(DUDLEY, 2015).passages())
+        .contains(
+            new Passage.Heading(
+                "We published 1 child safeguarding practice review. We also describe 1 review published since 31 March 2016"));
   }
 
   @Test
@@ -256,6 +271,35 @@ class AnnualReportPaperTest {
             "2 of 2 actions were completed.", "We published 2 child safeguarding practice reviews.")
         .noneMatch(text -> text.contains("came up most often"));
     assertThat(QuotableFigure.in(report)).extracting(QuotableFigure::id).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void calls_no_theme_the_most_common_while_another_is_withheld() {
+    LocalDate received = LocalDate.of(2007, 5, 4);
+    Optional<LocalDate> day = Optional.of(received.plusDays(7));
+    fixture.importPublished(
+        DUDLEY, 1, "child-rapid-review", "cspr", received, ActionSummary.Status.REPORTED_DONE);
+    assertThat(paper(DUDLEY, 2007).passages()).contains(new Passage.Heading("Most common themes"));
+
+    fixture.installation.saveHistory(
+        DUDLEY.partnership(),
+        List.of(
+            new PastReview(
+                "N".repeat(26),
+                "OLD-N",
+                "child-rapid-review",
+                "",
+                "cspr",
+                new PastReview.Dates(received, day, day, day, day, day),
+                List.of("neglect"),
+                "",
+                "",
+                ReportingFixture.TODAY,
+                List.of())));
+
+    assertThat(paper(DUDLEY, 2007).toString())
+        .containsSubsequence("Practice themes", "Information sharing: 1 review.")
+        .doesNotContain("Most common themes", "Neglect");
   }
 
   @Test

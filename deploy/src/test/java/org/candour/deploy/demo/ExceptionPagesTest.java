@@ -78,7 +78,8 @@ class ExceptionPagesTest {
 
     ReportKey annual = new ReportKey("annual-safeguarding-report", "2026-04");
     assertThat(fixture.casework.periodReports().paper(unit, annual).orElseThrow().toString())
-        .contains("time limit missed (fewer than 5)")
+        .containsPattern("was: time limit missed \\([1-4]\\)")
+        .contains("(fewer than 5)", "whether or not the decision was made in the period")
         .doesNotContain("MK-2026", "from an earlier year");
 
     ProgressCommand notify =

@@ -140,8 +140,8 @@ class PeriodReportTest {
       }
     }
 
-    assertThat(before).contains("We have completed 0 of 2 actions");
-    assertThat(after).contains("We have completed 1 of 4 actions");
+    assertThat(before).contains("we had completed 0 of 2 actions");
+    assertThat(after).contains("we had completed 1 of 4 actions");
     assertThat(rows(view(MK, key), table).get(0)).isEqualTo(before);
   }
 

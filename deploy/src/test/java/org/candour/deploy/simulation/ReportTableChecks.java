@@ -24,6 +24,7 @@ import org.candour.domain.journal.DelayKind;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.summary.ExceptionItem;
 
@@ -348,7 +349,13 @@ record ReportTableChecks(
     if (states.isEmpty()) {
       return "";
     }
-    return "We have completed " + done + " of " + states.size() + " action";
+    return "By "
+        + LondonTime.format(reading.end())
+        + ", we had completed "
+        + done
+        + " of "
+        + states.size()
+        + " action";
   }
 
   private void months(Measure measure, Function<TalliedReview, LocalDate> milestone) {

@@ -30,7 +30,11 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
     List<String> clauses = new ArrayList<>();
     for (ExceptionCounts.OfKind ofKind : counts.kinds()) {
       List<CountedRow> sources = sources(ofKind.kind());
-      SmallNumbers rule = draft.smallNumbers(List.of(sources));
+      // The report gives its timeliness exactly, so withholding it here would protect no one.
+      SmallNumbers rule =
+          ofKind.kind() == Kind.LIMIT_MISSED
+              ? SmallNumbers.EXACT
+              : draft.smallNumbers(List.of(sources));
       String count =
           ofKind.isMeasured() ? rule.count(ofKind.count()).text() : CaseExceptions.NOT_MEASURED;
       String label = ofKind.kind().label();
@@ -45,7 +49,7 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
           "Only the first time limit is measured for imported reviews and waiting referrals.");
     }
     return table.figures(
-        "Our count of each kind of exception this year was:  " + Sentence.and(clauses),
+        "Our count of each kind of exception this year was: " + Sentence.and(clauses),
         ReportTable.Layout.SENTENCE);
   }
 

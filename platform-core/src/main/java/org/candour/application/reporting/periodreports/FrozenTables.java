@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.copies.ReportQuotations;
 import org.candour.application.common.journal.Redactor;
+import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
+import org.jspecify.annotations.Nullable;
 
 /** Converts a report's tables to and from the answers that freeze them, and compares two sets. */
 final class FrozenTables {
@@ -187,7 +189,7 @@ final class FrozenTables {
     if (now.kind() == ReportTable.Kind.LIST) {
       boolean same =
           reworded(before).equals(reworded(now))
-              && (before.headline().equals(now.headline()) || !ClosingNote.isCurrent(frozen));
+              && (ownHeadline(before).equals(ownHeadline(now)) || !ClosingNote.isCurrent(frozen));
       return sameWording && !same ? Optional.of("the records have changed") : Optional.empty();
     }
     if (sameWording
@@ -201,6 +203,7 @@ final class FrozenTables {
     return Stream.concat(earlier.keySet().stream(), later.keySet().stream())
         .distinct()
         .filter(label -> !Objects.equals(earlier.get(label), later.get(label)))
+        .filter(label -> !wasWithheld(earlier.get(label), later.get(label)))
         .filter(
             label ->
                 sameWording
@@ -216,11 +219,27 @@ final class FrozenTables {
         .reduce((first, next) -> first + "; " + next);
   }
 
-  /** Release 1.1.0 worded a plan with no completed action differently. */
+  /** Releases up to 1.3.0 counted the reviews published since the period in a note. */
+  private static String ownHeadline(ReportTable list) {
+    return list.headline().split(Pattern.quote(ReviewLists.ALSO_DESCRIBED), -1)[0];
+  }
+
+  /** Releases up to 1.3.0 withheld a small number of missed time limits. */
+  private static boolean wasWithheld(@Nullable String earlier, @Nullable String later) {
+    return SmallNumbers.PROTECTED.count(1).text().equals(earlier)
+        && later != null
+        && later.matches("[1-4]");
+  }
+
+  /**
+   * Release 1.1.0 worded a plan with no completed action differently. The date of a plan's progress
+   * is left out, because earlier releases gave none and it moves until the period ends.
+   */
   private static String reworded(ReportTable list) {
     return list.rows()
         .toString()
-        .replaceAll("We agreed (?=\\d+ action)", "We have completed 0 of ");
+        .replaceAll("We agreed (?=\\d+ action)", "We have completed 0 of ")
+        .replaceAll("By \\d+ \\p{L}+ \\d{4}, we had completed ", "We have completed ");
   }
 
   private static Map<String, String> figures(ReportTable table) {

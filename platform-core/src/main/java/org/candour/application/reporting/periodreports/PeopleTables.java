@@ -44,16 +44,18 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
       draft.gap(section, "No findings with themes were recorded in this period.");
     }
     SmallNumbers rule = draft.smallNumbers(themes.values());
-    TableDraft table =
-        table(THEMES, "Most common themes")
-            .columns("Theme", "Reviews")
-            .note("Number of reviews with each theme. A review can have several.")
-            .ifEmpty("There are no themes to show.");
     boolean withheld =
         themes
             .entrySet()
             .removeIf(
                 theme -> rule.forTheme(theme.getKey()).count(theme.getValue().size()).withheld());
+    boolean practiceOnly = withheld && themes.keySet().stream().noneMatch(Theme::describesPeople);
+    TableDraft table =
+        table(THEMES, practiceOnly ? "Practice themes" : "Most common themes")
+            .columns("Theme", "Reviews")
+            .note("Number of reviews with each theme. A review can have several.")
+            .ifEmpty("There are no themes to show.");
+
     if (withheld) {
       table.note(
           "A theme that describes people is left out if fewer than "
@@ -65,7 +67,6 @@ record PeopleTables(DraftContext draft, PeriodReportTemplate.Section section) {
         .limit(MAX_THEMES)
         .forEach(theme -> table.count(theme.getKey().name(), theme.getValue()));
     table.emphasising(ThemeIndex.leading(themes).isPresent() ? 1 : 0);
-    boolean practiceOnly = withheld && themes.keySet().stream().noneMatch(Theme::describesPeople);
     return table.chart(
         ThemeIndex.leading(themes)
             .map(

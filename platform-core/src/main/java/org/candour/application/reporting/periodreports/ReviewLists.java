@@ -27,6 +27,9 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's lists of reviews. They give months, not days, and no case references. */
 record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
+  /** Begins the last sentence of the heading, if some reviews were published after the period. */
+  static final String ALSO_DESCRIBED = ". We also describe ";
+
   private static final String REVIEW = "Review";
   private static final int EXAMPLE_ACTIONS = 3;
 
@@ -59,20 +62,23 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
               + unlessNamed(since),
           Layout.PANELS);
     }
-    if (!since.isEmpty()) {
-      table.note(
-          "We also describe "
-              + Plural.count(since.size(), "review")
-              + " published since "
-              + LondonTime.format(draft.asAt())
-              + ".");
-    }
+
     return table.list(
         "We published "
             + PolicyWords.countFullReviews(inPeriod)
             + draft.withdrawals(inPeriod).map(". "::concat).orElse("")
-            + unlessNamed(inPeriod),
+            + unlessNamed(inPeriod)
+            + alsoDescribed(since),
         Layout.PANELS);
+  }
+
+  private String alsoDescribed(List<CountedRow> since) {
+    return since.isEmpty()
+        ? ""
+        : ALSO_DESCRIBED
+            + Plural.count(since.size(), "review")
+            + " published since "
+            + LondonTime.format(draft.asAt());
   }
 
   private void addPanel(TableDraft table, CountedRow row) {
@@ -99,7 +105,12 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                         .map(day -> ", withdrawn " + ReportPeriod.monthOf(day))
                         .orElse(", to agencies only")),
         String.join("\n", findings),
-        plan.isEmpty() ? "" : "We have completed " + Headlines.share(done, plan.size(), "action"),
+        plan.isEmpty()
+            ? ""
+            : "By "
+                + LondonTime.format(draft.asAt())
+                + ", we had completed "
+                + Headlines.share(done, plan.size(), "action"),
         review.actions().stream()
             .filter(ActionSummary::isDone)
             .flatMap(action -> draft.quotations.action(review, action.id()).stream())

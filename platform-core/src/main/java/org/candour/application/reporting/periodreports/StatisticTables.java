@@ -20,6 +20,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Plural;
 import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's counts of the partnership's work, none of which is ever withheld. */
 record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
@@ -126,12 +127,21 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
     if (shares.isEmpty() && figures.count(Measure.DECISIONS) > 0) {
       sentences.add("We could not measure whether decisions were on time");
     }
+    if (!shares.isEmpty()
+        && !reviewsOf(words.measured()).equals(reviewsOf(figures.rows(Measure.DECISIONS)))) {
+      sentences.add(
+          "This counts each time limit that was met or missed in the period, whether or not the decision was made in the period");
+    }
     words.overdueSentence().ifPresent(sentences::add);
 
     if (sentences.isEmpty()) {
       table.ifEmpty("No time limit was met or missed.");
     }
     return table.chart(String.join(". ", sentences), Layout.SENTENCE);
+  }
+
+  private static Set<ReviewSummary> reviewsOf(List<CountedRow> rows) {
+    return rows.stream().map(CountedRow::review).collect(Collectors.toSet());
   }
 
   ReportTable actions() {

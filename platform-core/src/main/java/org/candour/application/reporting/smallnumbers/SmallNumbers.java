@@ -15,7 +15,7 @@ import org.candour.engine.summary.ReviewSummary;
  * The small-number rule, for counts that describe people: age, sex, ethnicity and type of harm.
  * Counts from 1 to 4 are withheld in public copies ({@link #PROTECTED}) and from readers who may
  * not open the cases ({@link #forReader}). Decisions, timeliness, actions and money never pass
- * through it. Exceptions do so only in the annual report.
+ * through it. Other exceptions do so only in the annual report.
  */
 public enum SmallNumbers {
   EXACT,

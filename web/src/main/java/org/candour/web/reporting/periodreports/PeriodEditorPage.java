@@ -79,7 +79,7 @@ public record PeriodEditorPage(
             id,
             section.heading(),
             section.template().hint().orElse(""),
-            section.content().asMarkdown(),
+            section.canWrite() ? section.content().asMarkdown() : "",
             section.revision(),
             section.canWrite(),
             isRequestedFromReader(report, section),
