@@ -15,6 +15,11 @@ public final class HoldRefusals {
     return RetentionStatus.hold(journal).map(HoldRefusals::of);
   }
 
+  /** Returns the refusal if a meeting is on hold, given its own entries. */
+  public static Optional<Reason> inMeeting(List<JournalEntry> entries) {
+    return RetentionStatus.hold(entries).map(HoldRefusals::of);
+  }
+
   static Reason of(JournalEntry hold) {
     String subject =
         switch (hold.subject().kind()) {

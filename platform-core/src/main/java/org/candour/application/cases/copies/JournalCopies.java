@@ -30,6 +30,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -129,6 +130,9 @@ final class JournalCopies {
     }
     if (event instanceof ReviewEvent.ReviewOpened) {
       return "Referral";
+    }
+    if (event instanceof ProgressEvent.StepDone done) {
+      return done.agency().isPresent() ? "An agency’s return or reply" : "Answers given for a task";
     }
     if (event instanceof DisclosureEvent.MatchesConfirmed) {
       return "Reason for sharing identifying words";

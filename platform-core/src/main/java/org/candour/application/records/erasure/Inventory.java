@@ -11,6 +11,7 @@ import org.candour.application.common.store.returns.ReturnKey;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Reason;
 
 /**
  * The stored items of one scope, with the data behind each.
@@ -24,10 +25,11 @@ record Inventory(
     String subject,
     List<JournalEntry> journal,
     List<Target> targets,
-    List<StoredData.Item> groups) {
+    List<StoredData.Item> groups,
+    Optional<Reason> hold) {
 
   Inventory(String title, String subject, List<JournalEntry> journal, List<Target> targets) {
-    this(title, subject, journal, targets, List.of());
+    this(title, subject, journal, targets, List.of(), Optional.empty());
   }
 
   /** An item and the data that erasing it removes. */
@@ -59,7 +61,7 @@ record Inventory(
 
   StoredData view() {
     return new StoredData(
-        title, Stream.concat(groups.stream(), targets.stream().map(Target::item)).toList());
+        title, Stream.concat(groups.stream(), targets.stream().map(Target::item)).toList(), hold);
   }
 
   List<Target> select(Set<String> ids) {

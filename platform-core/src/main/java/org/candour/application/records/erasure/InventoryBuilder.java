@@ -53,6 +53,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.PeopleEngine;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.retention.HoldRefusals;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
 import org.candour.engine.text.CaseEntryFormatter;
@@ -89,7 +90,7 @@ record InventoryBuilder(RequestContext request) {
             formatter.fields(shown).stream().collect(Collectors.toMap(Field::id, Field::label));
         targets.addAll(
             values(
-                entry,
+                shown,
                 readable,
                 field ->
                     formatter.title(shown)
@@ -129,7 +130,8 @@ record InventoryBuilder(RequestContext request) {
         caseId,
         opened.journal().entries(),
         targets,
-        subjects(view, opened.journal().entries(), targets));
+        subjects(view, opened.journal().entries(), targets),
+        HoldRefusals.inCase(opened.journal().entries()));
   }
 
   /** One item for each of several subjects. It names them, so that the wrong one is not erased. */
@@ -277,7 +279,13 @@ record InventoryBuilder(RequestContext request) {
             .map(row -> ", " + LondonTime.format(LondonTime.dayOf(row.startsAt())))
             .orElse("");
     return Optional.of(
-        new Inventory(request.bodyName(body) + day, Ids.ofBody(body), journal, targets));
+        new Inventory(
+            request.bodyName(body) + day,
+            Ids.ofBody(body),
+            journal,
+            targets,
+            List.of(),
+            HoldRefusals.inMeeting(entries)));
   }
 
   private String meetingLabel(JournalEvent event, String field, Map<String, String> caseByItem) {
@@ -388,9 +396,16 @@ record InventoryBuilder(RequestContext request) {
       }
     }
     if (!file.isEmpty()) {
-      targets.add(target(entry, file, "Attached file", false));
+      targets.add(target(entry, file, fileLabel(entry.event()), false));
     }
     return targets;
+  }
+
+  private static String fileLabel(JournalEvent event) {
+    return event.answers().getOrDefault(AttachedFile.NAME, new Value.Erased()).open()
+            instanceof Value.Text name
+        ? "Attached file “" + name.text() + "”"
+        : "Attached file";
   }
 
   private Inventory.Target target(

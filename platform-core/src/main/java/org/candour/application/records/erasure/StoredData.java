@@ -7,14 +7,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.domain.rule.Reason;
 
 /**
- * Everything that can be erased in one scope. It describes each item without quoting it, and names
+ * Everything that can be erased in one scope. It quotes nothing but the names of files, and names
  * only people whom the caller may see, so the business unit can erase what it may not read.
+ *
+ * @param hold why none of it can be erased now
  */
-public record StoredData(String title, List<Item> items) {
+public record StoredData(String title, List<Item> items, Optional<Reason> hold) {
+
   public StoredData {
     items = List.copyOf(items);
+  }
+
+  /** Creates the list of a record that is under no legal hold. */
+  public StoredData(String title, List<Item> items) {
+    this(title, items, Optional.empty());
   }
 
   /**
@@ -57,6 +66,6 @@ public record StoredData(String title, List<Item> items) {
   }
 
   public StoredData filter(Predicate<Item> wanted) {
-    return new StoredData(title, items.stream().filter(wanted).toList());
+    return new StoredData(title, items.stream().filter(wanted).toList(), hold);
   }
 }

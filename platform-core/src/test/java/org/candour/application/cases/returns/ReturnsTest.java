@@ -40,6 +40,7 @@ import org.candour.application.records.erasure.StoredData;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.persistence.OnDatabase;
@@ -301,6 +302,11 @@ class ReturnsTest {
             .retention()
             .execute(
                 unit, record, new RetentionCommand.PlaceHold("An inquest."), CommandOptions.now()));
+    assertThat(erasure.list(unit, scope).orElseThrow().hold())
+        .map(Reason::message)
+        .get()
+        .asString()
+        .contains("under a legal hold");
     ErasureCommand.EraseItems draftOnly =
         new ErasureCommand.EraseItems(Set.of("return.review-1.returns.police"), "Wrong family.");
     assertThat(erasure.erase(unit, scope, draftOnly, CommandOptions.now()))

@@ -4,6 +4,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
@@ -41,6 +42,9 @@ public abstract class AbstractErasureController<V> extends AbstractPageControlle
     V view = open();
     ErasureForm form = buildForm(view, formData);
     return form.choice(layout(view))
+        .check(
+            data ->
+                erasureService.list(user(), scope()).map(StoredDataForm::held).orElse(List.of()))
         .preview(data -> checkPage(view, form))
         .ifValid(formData, () -> confirm(view, form));
   }

@@ -11,12 +11,14 @@ import org.candour.application.records.erasure.ErasureImpact;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.erasure.StoredData;
+import org.candour.domain.rule.Reason;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.Control;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
@@ -30,13 +32,15 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
    * View model of both pages.
    *
    * @param items the items to choose from, or the chosen ones on the confirmation page
+   * @param hold why nothing can be erased now; usually empty
    */
   public record View(
       String title,
       String action,
       String back,
       List<StoredData.Item> items,
-      ImpactSummary impact) {}
+      ImpactSummary impact,
+      String hold) {}
 
   /** The URL of the form for a scope. */
   public static String url(Caller caller, ErasureScope scope) {
@@ -81,7 +85,13 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
     Page layout = layout("Erase stored data", stored);
     return FormFlow.of("erasure/stored.vm", layout, form -> view(stored, ImpactSummary.NONE))
         .controls(selection(stored), ErasureForm.REASON)
+        .check(data -> held(stored))
         .preview(data -> checkPage(stored, data));
+  }
+
+  /** A legal hold is reported before the user is asked to confirm anything. */
+  static List<FieldError> held(StoredData stored) {
+    return stored.hold().stream().map(reason -> FieldError.of(reason, "")).toList();
   }
 
   private Response confirm(StoredData stored, FormData data) {
@@ -129,6 +139,11 @@ public record StoredDataForm(ErasureService erasure, Caller caller, ErasureScope
 
   private View view(StoredData stored, ImpactSummary impact) {
     return new View(
-        stored.title(), url(caller, scope), recordUrl(caller, scope), stored.items(), impact);
+        stored.title(),
+        url(caller, scope),
+        recordUrl(caller, scope),
+        stored.items(),
+        impact,
+        stored.hold().map(Reason::message).orElse(""));
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.application.records.erasure.StoredData;
+import org.candour.domain.rule.Reason;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.MenuSection;
@@ -53,6 +54,21 @@ class StoredDataFormTest {
   }
 
   @Test
+  void warns_of_a_legal_hold_before_anything_is_chosen() {
+    StoredDataForm form =
+        new StoredDataForm(null, CasePageFixture.any().caller(), new ErasureScope.Case("A-1"));
+    StoredData held =
+        new StoredData(
+            "Case",
+            STORED.items(),
+            Optional.of(Reason.integrity("record", "It is under a legal hold.")));
+
+    assertThat(TestPageRenderer.html(form.show(held, null))).contains("It is under a legal hold.");
+    assertThat(StoredDataForm.held(held)).hasSize(1);
+    assertThat(StoredDataForm.held(STORED)).isEmpty();
+  }
+
+  @Test
   void offers_every_item_without_an_entry() {
     assertThat(offered(null)).containsExactly("paper", "paper-note", "other-paper", "draft");
   }
@@ -82,7 +98,8 @@ class StoredDataFormTest {
             "/erasure",
             "/",
             stored.select(Set.of(subject.id())).items(),
-            ImpactSummary.NONE);
+            ImpactSummary.NONE,
+            "");
     Page layout = Page.of(CasePageFixture.any().caller(), MenuSection.SETTINGS, "Erase");
 
     assertThat(
