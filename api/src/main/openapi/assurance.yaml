@@ -829,6 +829,7 @@ components:
       additionalProperties: true
       properties:
         outOf: { description: "The decisions, or the referrals that met or missed their limit." }
+        unavailableTypes: { description: "Why each other type of audit cannot be begun. If there are any, name the type even if only one is free." }
         eligibility: { description: "How many cases can be audited, and why no more." }
     JointAuditFigure:
       x-record: org.candour.api.assurance.scrutiny.JointAuditResponse$Figure
@@ -1162,6 +1163,9 @@ components:
         step: { description: The step whose returns are the forms. }
     DraftedAuditReport:
       x-record: org.candour.api.assurance.audit.AuditReportResponse
+      properties:
+        warning: { description: "What the report would leave out if it were sent now, because a form is outstanding." }
+        outdated: { description: "The headings of the sections whose results or findings have changed since the report was sent." }
     DraftedAuditSection:
       x-record: org.candour.api.assurance.audit.AuditReportResponse$Section
       properties:
@@ -1225,6 +1229,7 @@ components:
         number: { type: string, maxLength: 200, description: "An NHS or record number." }
         agency: { type: string, maxLength: 200, description: "The agency whose form or concern it is." }
         answers: { type: array, description: Questions that are not listed keep their answers., items: { $ref: "#/components/schemas/AuditAnswer" } }
+        negativesConfirmed: { type: boolean, description: "Confirms that each negative number is meant. Without it, a form that has one is not sent." }
         restUnavailable: { type: boolean, description: "Answers each blank question with `No information available`." }
         text: { type: string, maxLength: 20000, description: "The concern." }
         concern: { type: integer, format: int64 }

@@ -595,6 +595,7 @@ components:
       additionalProperties: false
       properties:
         reason: { type: string, maxLength: 20000 }
+        keepFigures: { type: boolean, description: "Disposes of a whole review that is due for disposal. Its reference and words are erased, and it is still counted." }
     HistoryToRemove:
       type: object
       required: [reviews, reason]
@@ -698,6 +699,7 @@ components:
         source: { description: "The review's published title, or else its reference." }
         title: { description: "Left out for an action that the caller cannot open. Only those who can open a record get its reason." }
         due: { description: "The date that is now planned. Work that missed an earlier date stays overdue." }
+        note: { description: "What holds a review up, as the board paper says it. Only those who can open its case are told of a pause or a resubmission." }
         status: { description: "`overdue`, `delayed`, `past-target`, `waiting`, `challenged`, `awaiting-sign-off`, `postponed` or `dropped`. More may be added." }
     OverviewMeasure:
       x-record: org.candour.api.reporting.board.BoardOverviewResponse$MeasureResponse

@@ -5449,7 +5449,7 @@ $defs:
       grades:
         title: Grades
         x-first: true
-        description: The scale for graded questions, in the order in which it is shown.
+        description: The scale for graded questions, best first. The grid of results shades later grades more darkly.
         $ref: '#/$defs/texts'
         examples: ['[Good, Requires improvement, Inadequate]']
       questions:

@@ -14,6 +14,7 @@ changes: >-
   In a domestic homicide review, sending the report to the Home Office and recording its reply are separate steps. The Home Office is told of the decision, the Domestic Abuse Commissioner is sent the report, and the report can have a summary.
   The notice about the rapid review log no longer says that the log was sent.
   A review ends if the panel decides that a disputed threshold is not met, unless the national Panel has been notified or the panel has already made its recommendation.
+  The grades of the section 11 audit are listed best first.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -3779,7 +3780,7 @@ reviews:
       of: organisations
       answered at: self-assessments
       report: audit-report-document
-      grades: [Not met, Partly met, Mostly met, Fully met]
+      grades: [Fully met, Mostly met, Partly met, Not met]
       questions:
         leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
         responsibilities: { name: Staff can find a clear statement of what the organisation must do for children., answered with: grade }

@@ -1597,7 +1597,7 @@ reviews:
       of: organisations
       answered at: self-assessments
       report: audit-report-document
-      grades: [Not met, Partly met, Mostly met, Fully met]
+      grades: [Fully met, Mostly met, Partly met, Not met]
       questions:
         leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
         responsibilities: { name: Staff can find a clear statement of what the organisation must do for children., answered with: grade }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
@@ -36,11 +37,13 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.web.assurance.audit.AuditReportHtml;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -166,14 +169,16 @@ class AuditReportTest {
         .contains(
             "2 of 3 self-assessments",
             "Not returned",
-            "shape the service.|0|0|2|0|",
+            "shape the service.|0|2|0|0|",
             "We moderated 1 of the 2 self-assessments returned, which changed 1 grade. The others keep")
         .doesNotContain("Grades for each organisation");
     assertRefused(
         save(user("mk-together", "imran-qureshi"), SECTION_11, "summary", "Words."),
         "Only those who lead");
     done(send(MK, SECTION_11));
-
+    assertThat(text(MK, SECTION_11))
+        .contains(
+            "This report leaves out each organisation’s grades and promised improvements, because 1 organisation has yet to reply.");
     decide("sent-back");
     done(
         demo.casework
@@ -188,13 +193,42 @@ class AuditReportTest {
     done(send(MK, SECTION_11));
     decide("agreed");
 
-    assertThat(text(MK, SECTION_11)).contains("Most standards", "Thames Valley Police|0|0|2|6|");
+    assertThat(text(MK, SECTION_11))
+        .contains("Most standards", "Thames Valley Police|6|2|0|0|")
+        .doesNotContain("leaves out");
     CaseView audit = demo.view(MK, SECTION_11);
     assertThat(
             ReviewDocuments.of(audit.assessment().matter().orElseThrow(), audit.history())
                 .approved("audit-report-document")
                 .map(DocumentVersion::number))
         .contains(2);
+  }
+
+  @Test
+  void a_missing_self_assessment_is_warned_of_before_sending_and_noticed_when_it_arrives() {
+    demo.onCase(MK, SECTION_11, doStep("moderated"));
+    find(MK, SECTION_11, "Few services ask children.", false);
+    AuditReport draft = reports.view(MK, SECTION_11).orElseThrow();
+    assertThat(AuditReportHtml.of("editor", draft))
+        .containsSubsequence(
+            "1 organisation has not replied. If you send",
+            "value=\"close-mkcc\"",
+            "Send for approval");
+    assertThat(done(send(MK, SECTION_11)).outdated()).isEmpty();
+    String sent = text(MK, SECTION_11);
+
+    done(
+        demo.casework
+            .audits()
+            .execute(
+                MK,
+                SECTION_11,
+                new AuditCommand.AnswerAudit("mkcc", AuditSubject.SELF, List.of(), true, true),
+                NOW));
+
+    assertThat(text(MK, SECTION_11)).isEqualTo(sent);
+    assertThat(AuditReportHtml.of("report", reports.view(MK, SECTION_11).orElseThrow()))
+        .containsSubsequence("so it is out of date in", "“Results”", "add a new version");
   }
 
   @Test

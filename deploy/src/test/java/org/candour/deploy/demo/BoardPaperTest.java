@@ -59,8 +59,8 @@ class BoardPaperTest {
               "It has also waited 10 months for the Review Group to complete the learning bulletin.",
               "MK-2026-0007",
               "to sign off the action plan. Its report was signed off on 12 May 2026, but is not published.",
-              "for the MK Together Team to publish the report.",
-              "has 4 overdue actions.",
+              "for the MK Together Team to publish the report",
+              "4 actions are overdue.",
               "Chapter[text=Exceptions",
               "had an exception, apart from late returns",
               "Time limit missed",
@@ -77,14 +77,14 @@ class BoardPaperTest {
           .as("a group answers for its decision only once it has a meeting")
           .containsSubsequence(
               "MK-2026-0002",
-              "for the Local Case Review Panel to record the panel's recommendation.",
+              "for the Local Case Review Panel to record the panel's recommendation;",
               "MK-2026-0001",
               "for the MK Together Team to book the meeting for the panel's recommendation.")
           .containsOnlyOnce("for the Local Case Review Panel to record")
           .containsOnlyOnce("RISK-2026-0001")
           .doesNotContainPattern("(A national duty is overdue: [^.]+\\.) \\1")
-          .containsOnlyOnce("for the reviewer to reply to a written request.")
-          .contains("It has also waited 9 months for the reviewer to reply to a written request.")
+          .containsOnlyOnce("for the reviewer to reply to a written request")
+          .contains("It has also waited 9 months for the reviewer to reply to a written request; ")
           .doesNotContain("Also:", "No due date");
       assertThat(fixture.casework.boardOverview().today(unit).orElseThrow().paper().late())
           .asString()

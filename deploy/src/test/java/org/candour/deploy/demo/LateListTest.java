@@ -336,7 +336,10 @@ class LateListTest {
             fixture.render(
                 caller,
                 "scrutiny/late.vm",
-                new ScrutinyLatePage(List.of(LateTable.of(caller, list(UNIT))))))
+                new ScrutinyLatePage(
+                    List.of(
+                        LateTable.of(
+                            caller, fixture.casework.boardOverview().late(UNIT).orElseThrow())))))
         .contains("OLD-200")
         .doesNotContain("Private title");
   }

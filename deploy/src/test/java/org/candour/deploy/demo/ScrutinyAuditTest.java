@@ -326,7 +326,9 @@ class ScrutinyAuditTest {
     ScrutinyAuditView.Work work =
         work(IMRAN, audit, new LeaveOutCase(size, "I once supervised the social worker."));
     assertThat(work.cases().get(size - 1))
-        .isEqualTo(new ScrutinyAuditView.Case(size, Optional.empty(), CaseState.LEFT_OUT));
+        .isEqualTo(
+            new ScrutinyAuditView.Case(
+                size, Optional.empty(), CaseState.LEFT_OUT, Optional.empty()));
     assertThat(audits.worksheet(IMRAN, audit, size)).isEmpty();
 
     complete(IMRAN, audit, 1);

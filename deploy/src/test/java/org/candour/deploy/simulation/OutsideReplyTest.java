@@ -12,6 +12,7 @@ import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.reporting.board.ExplainedLateList;
 import org.candour.application.work.waiting.WaitingList;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.rule.Sentence;
@@ -124,7 +125,12 @@ class OutsideReplyTest {
               .formatted(Sentence.day(LondonTime.dayOf(world.casework().now())));
       assertThat(paper(world)).contains(asked + " It has not been sent again.");
       world.clock().advance(Duration.ofDays(100));
-      assertThat(overview(world)).contains(asked + " It has not been sent again.");
+      assertThat(
+              List.of(
+                  overview(world),
+                  late(world).tables().late().toString(),
+                  late(world).notes().values().toString()))
+          .allMatch(text -> text.contains(asked + " It has not been sent again."));
 
       playUntilSent(world, simulation, reference);
       assertThat(paper(world)).contains("No reply is recorded. The " + asked);
@@ -148,7 +154,12 @@ class OutsideReplyTest {
           new ContactCommand.PauseContact("The police", Optional.empty(), today.plusDays(200)));
       world.clock().advance(Duration.ofDays(100));
 
-      assertThat(List.of(paper(world), overview(world)))
+      assertThat(
+              List.of(
+                  paper(world),
+                  overview(world),
+                  late(world).tables().late().toString(),
+                  late(world).notes().values().toString()))
           .allMatch(text -> text.contains("“Tell the family” is paused, because the family must"));
       assertThat(new TaskLinks(view).url("review-1", "published")).endsWith("/documents/paper");
 
@@ -210,5 +221,9 @@ class OutsideReplyTest {
       assertThat(waiting(world).total()).isZero();
       assertThat(paper(world)).doesNotContain("outside body");
     }
+  }
+
+  private static ExplainedLateList late(World world) {
+    return world.casework().boardOverview().late(world.manager()).orElseThrow();
   }
 }

@@ -24,6 +24,8 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.messaging.mail.ChallengeNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.Engine;
@@ -312,5 +314,19 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
             request.caller().inBusinessUnit() && opened.undeclared().isEmpty()
                 ? Optional.of(AgenciesToTell.of(request, opened, sendsEmail))
                 : Optional.empty());
+  }
+
+  /** Whether the scrutineer who raised a challenge cannot be emailed about its answer. */
+  public boolean cannotTellOfAnswer(
+      TenantUser user, String reference, long challenge, boolean hasMailServer) {
+    return queries
+        .ofCase(
+            user,
+            reference,
+            (request, opened) ->
+                Optional.of(
+                    new ChallengeNotifier(MailEnqueuer.of(request))
+                        .cannotReach(request.load(opened.row()), challenge, hasMailServer)))
+        .orElse(false);
   }
 }

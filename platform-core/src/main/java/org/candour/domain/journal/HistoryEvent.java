@@ -33,6 +33,9 @@ public sealed interface HistoryEvent extends JournalEvent {
     /** The answer key for the reason. */
     public static final String REASON = "reason";
 
+    /** The answer key that says that the review was disposed of, and is still counted. */
+    public static final String FIGURES_KEPT = "history-figures-kept";
+
     public HistoryRemoved {
       reviews = List.copyOf(reviews);
       answers = Map.copyOf(answers);

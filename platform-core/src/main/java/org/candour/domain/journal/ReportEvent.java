@@ -129,9 +129,15 @@ public sealed interface ReportEvent extends JournalEvent {
   record ReportSectionRequested(String review, String section, PersonId author, LocalDate due)
       implements ReportEvent {}
 
-  /** The tables of a report on a period were fixed, as they may be published. */
+  /**
+   * The tables of a report on a period were fixed, as they may be published, or an audit's report
+   * was printed from its record.
+   *
+   * @param layout the version of an audit report's wording; empty up to release 1.3.0
+   */
   @Stored("report-figures-frozen")
-  record ReportFiguresFrozen(String review, Map<String, Value> answers) implements ReportEvent {
+  record ReportFiguresFrozen(String review, Map<String, Value> answers, Optional<Integer> layout)
+      implements ReportEvent {
 
     /** The answer key for the tables. */
     public static final String TABLES = "report-tables";
@@ -144,6 +150,11 @@ public sealed interface ReportEvent extends JournalEvent {
 
     public ReportFiguresFrozen {
       answers = Map.copyOf(answers);
+    }
+
+    /** Creates the event of a report whose words are all in its answers. */
+    public ReportFiguresFrozen(String review, Map<String, Value> answers) {
+      this(review, answers, Optional.empty());
     }
   }
 

@@ -41,4 +41,10 @@ public record AuditAnswer(String answer, String evidence, String improvement) {
         ? new AuditAnswer(number, evidence, improvement)
         : this;
   }
+
+  /** Whether the question asks for a number, and this one is below zero. */
+  public boolean isNegative(AuditQuestion question) {
+    return question.kind() == AuditQuestion.Kind.NUMERIC
+        && withoutUnit(question).number().filter(number -> number.signum() < 0).isPresent();
+  }
 }

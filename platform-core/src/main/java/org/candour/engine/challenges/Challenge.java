@@ -80,6 +80,12 @@ public record Challenge(
             && challenged.audit().isEmpty());
   }
 
+  /** Names a disagreement as a sentence does, without its reasons. */
+  public String disagreementName() {
+    return (isFromPanel() ? "the national Panel’s" : "the scrutineer’s")
+        + " disagreement with the decision";
+  }
+
   /** Returns the decision that it disagrees with; empty for any other challenge. */
   public Optional<ReviewStepKey> decision() {
     return target

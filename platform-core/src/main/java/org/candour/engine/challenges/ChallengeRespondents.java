@@ -85,7 +85,7 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
       return Decider.BUSINESS_UNIT;
     }
     if (owner instanceof Owner.OfBody || owner instanceof Owner.AgencyTagged) {
-      return new Decider(owner.displayText(), Optional.empty());
+      return new Decider(Optional.of(owner), Optional.empty());
     }
     List<PersonId> holders =
         authority.people().distinct().filter(person -> holds(person, owner, review)).toList();
@@ -101,7 +101,7 @@ public record ChallengeRespondents(CaseFile caseFile, Assessment assessment, Aut
         .filter(holders::contains)
         .or(() -> holders.size() == 1 ? Optional.of(holders.get(0)) : Optional.empty())
         .filter(person -> !auditor.equals(Optional.of(person)) && !authority.isBusinessUnit(person))
-        .map(person -> new Decider(owner.displayText(), Optional.of(person)))
+        .map(person -> new Decider(Optional.of(owner), Optional.of(person)))
         .orElse(Decider.BUSINESS_UNIT);
   }
 

@@ -2,16 +2,22 @@ package org.candour.engine.challenges;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 
 /**
  * Who answers a disagreement with a decision.
  *
- * @param name the group or role that owes the answer, as used in a sentence
+ * @param owner the group or role that owes the answer; empty if the business unit does
  * @param person who has the task; empty if the business unit has it
  */
-public record Decider(String name, Optional<PersonId> person) {
-  static final Decider BUSINESS_UNIT = new Decider("the business unit", Optional.empty());
+public record Decider(Optional<Owner> owner, Optional<PersonId> person) {
+  static final Decider BUSINESS_UNIT = new Decider(Optional.empty(), Optional.empty());
+
+  /** Returns who owes the answer, as used in a sentence. */
+  public String name() {
+    return owner.map(Owner::displayText).orElse("the business unit");
+  }
 
   /** Whether the business unit records the answer for a group. */
   public boolean isGroup() {

@@ -17,6 +17,10 @@ import org.candour.engine.assessment.OutsideSendBack;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.Challenge;
+import org.candour.engine.challenges.ChallengeRespondents;
+import org.candour.engine.challenges.Challenges;
+import org.candour.engine.challenges.Decider;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.ReviewProgress;
@@ -162,6 +166,9 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
 
   /** The business unit books and records a group's step, but the group owes it. */
   private Task owed(Task task, Timing timing, List<PendingTask> pending) {
+    if (task.answersDisagreement()) {
+      return owedAnswer(task, timing);
+    }
     Optional<PendingTask> step =
         pending.stream()
             .filter(each -> each.review().equals(task.review()) && each.step().equals(task.step()))
@@ -179,6 +186,30 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
         task.kind() == Task.Kind.ANSWER_CHALLENGE ? task.kind() : Task.Kind.DO,
         step.map(each -> OwingParty.of(each.owner())).orElse(OwingParty.of(task)).asOwner(),
         step.map(PendingTask::name).orElse(task.name()),
+        timing,
+        Task.Rank.FIRST);
+  }
+
+  /** Whoever made the decision owes the answer, even if the business unit will record it. */
+  private Task owedAnswer(Task task, Timing timing) {
+    Challenge challenge =
+        Challenges.in(caseFile, assessment).open().stream()
+            .filter(each -> Task.stepOf(each).equals(task.step()))
+            .findFirst()
+            .orElseThrow();
+    Decider decider = ChallengeRespondents.in(caseFile, assessment).decider(challenge);
+    OwingParty party =
+        decider
+            .owner()
+            .filter(owner -> decider.isGroup() || !task.owner().isBusinessUnit())
+            .map(OwingParty::of)
+            .orElse(OwingParty.BUSINESS_UNIT);
+    return new Task(
+        answering(task.review()),
+        task.step(),
+        task.kind(),
+        party.asOwner(),
+        "Answer " + challenge.disagreementName(),
         timing,
         Task.Rank.FIRST);
   }

@@ -31,9 +31,8 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
           respondents
               .decider(challenge)
               .among(person -> new AccessRules(caseFile, assessment).of(person).open());
-      String subject =
-          (challenge.isFromPanel() ? "the national Panel’s" : "the scrutineer’s")
-              + " disagreement with the decision";
+      String subject = challenge.disagreementName();
+
       return task(
           challenge,
           decider.person().map(person -> TaskOwner.of(person, decider.name())),
@@ -56,7 +55,7 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
   private static Task task(Challenge challenge, Optional<TaskOwner> owner, String name) {
     return new Task(
         challenge.target().map(target -> target.review().review()).orElse(ReviewType.OF_CASE),
-        (challenge.isDisagreement() ? Task.DISAGREEMENT : "challenge ") + challenge.sequence(),
+        Task.stepOf(challenge),
         Task.Kind.ANSWER_CHALLENGE,
         owner.orElse(TaskOwner.BUSINESS_UNIT),
         name,

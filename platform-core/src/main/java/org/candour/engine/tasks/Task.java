@@ -9,6 +9,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.challenges.Challenge;
 
 /**
  * Something that one owner still owes.
@@ -30,7 +31,7 @@ public record Task(
   private static final int MONTHS_OF_WAITING = 3;
 
   /** The start of the step of a task to answer a disagreement. No real step has such an id. */
-  static final String DISAGREEMENT = "disagreement ";
+  private static final String DISAGREEMENT = "disagreement ";
 
   /** Whether it is to record the decision of a meeting that is held on the day of this instant. */
   public boolean isAtMeetingOn(Instant now) {
@@ -332,6 +333,11 @@ public record Task(
   /** Whether it is to answer an auditor or the national Panel, which nothing else prompts. */
   public boolean answersDisagreement() {
     return kind == Kind.ANSWER_CHALLENGE && step.startsWith(DISAGREEMENT);
+  }
+
+  /** Returns what stands for the step in the task of answering a challenge. */
+  public static String stepOf(Challenge challenge) {
+    return (challenge.isDisagreement() ? DISAGREEMENT : "challenge ") + challenge.sequence();
   }
 
   public boolean isPaused() {

@@ -19,6 +19,9 @@ final class HistoryEntryFormatter {
           + Plural.groupedCount(imported.reviews().size(), "past review");
     }
     HistoryEvent.HistoryRemoved removed = (HistoryEvent.HistoryRemoved) event;
+    if (removed.answers().containsKey(HistoryEvent.HistoryRemoved.FIGURES_KEPT)) {
+      return "Past review disposed of, and kept in the figures";
+    }
     return "History removed: "
         + (removed.item().isPresent()
             ? "a finding, recommendation or action of a past review"

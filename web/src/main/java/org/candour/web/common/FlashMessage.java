@@ -141,6 +141,10 @@ public enum FlashMessage {
   VERSION_WITHDRAWN("The version has been withdrawn and will not take effect."),
   OUTCOME_REVEALED("You can now see the outcome and open the case."),
   CHALLENGE_ANSWERED("Your answer to the challenge has been recorded."),
+  CHALLENGE_ANSWERED_NOT_EMAILED(
+      "Your answer to the challenge has been recorded. We cannot email the scrutineer, so tell them that it is there."),
+  DECISION_REOPENED_NOT_EMAILED(
+      "Your answer has been recorded, and the decision must be made again. We cannot email the scrutineer, so tell them that you have answered."),
   DECISION_REOPENED("Your answer has been recorded. The decision must now be made again."),
   PANEL_DISAGREEMENT_RECORDED(
       "The national Panel’s disagreement has been recorded. It now needs an answer."),
@@ -205,6 +209,7 @@ public enum FlashMessage {
   HISTORY_NEEDS_OWNERS(
       "The plan has been imported. Add the missing owners and due dates to make its remaining open actions tasks."),
   HISTORY_IMPORTED("The rows have been imported. They now count in learning, charts and reports."),
+  HISTORY_DISPOSED_OF("The past review has been disposed of. It still counts in your figures."),
   HISTORY_REMOVED("What you chose has been removed from the imported history."),
   LETTERHEAD_SAVED("Letterhead saved. It will appear on letters and reports from now on."),
   FINDING_RECORDED("The finding has been recorded."),

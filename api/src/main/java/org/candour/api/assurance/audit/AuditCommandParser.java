@@ -61,7 +61,8 @@ public final class AuditCommandParser {
               subject(json),
               answers(json),
               json.flag("restUnavailable"),
-              action == Action.SEND_AUDIT_FORM);
+              action == Action.SEND_AUDIT_FORM,
+              json.flag("negativesConfirmed"));
       case MODERATE_AUDIT_FORM ->
           new AuditCommand.ModerateAudit(json.text("agency"), answers(json));
       case RAISE_AUDIT_CONCERN ->

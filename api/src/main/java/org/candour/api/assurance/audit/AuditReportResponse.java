@@ -2,6 +2,7 @@ package org.candour.api.assurance.audit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.common.sections.SectionGap;
@@ -16,7 +17,9 @@ public record AuditReportResponse(
     boolean sent,
     boolean canEdit,
     boolean canSend,
-    List<Section> sections)
+    List<Section> sections,
+    Optional<String> warning,
+    List<String> outdated)
     implements JsonResponse {
   /** A section: its own text, and the paragraphs and tables that the record adds. */
   public record Section(
@@ -40,7 +43,9 @@ public record AuditReportResponse(
         report.isSent(),
         report.canEdit(),
         report.canSend(),
-        report.sections().stream().map(AuditReportResponse::section).toList());
+        report.sections().stream().map(AuditReportResponse::section).toList(),
+        report.warning(),
+        report.outdated());
   }
 
   private static Section section(AuditReport.Section section) {

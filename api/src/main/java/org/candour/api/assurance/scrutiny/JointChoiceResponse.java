@@ -31,7 +31,8 @@ public record JointChoiceResponse(
       Optional<Integer> eligible,
       String eligibility,
       boolean canChoose,
-      List<String> auditTypes) {
+      List<String> auditTypes,
+      List<String> unavailableTypes) {
 
     static Candidate of(JointAuditChoice.Candidate candidate) {
       Optional<JointAuditChoice.Candidate> shown =
@@ -44,7 +45,8 @@ public record JointChoiceResponse(
           shown.map(JointAuditChoice.Candidate::eligible),
           candidate.eligibility(),
           candidate.canChoose(),
-          candidate.types().stream().map(ReviewType::id).toList());
+          candidate.types().stream().map(ReviewType::id).toList(),
+          candidate.unavailable());
     }
   }
 }

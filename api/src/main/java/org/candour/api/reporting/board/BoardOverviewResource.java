@@ -18,7 +18,6 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
-import org.candour.application.reporting.late.LateListService;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
@@ -31,12 +30,11 @@ import org.jspecify.annotations.Nullable;
 public class BoardOverviewResource extends AbstractResource {
 
   @Inject BoardOverviewService boardOverviewService;
-  @Inject LateListService lateListService;
 
   @GET
   @Path("late")
   public LateListResponse late() {
-    return LateListResponse.of(found(lateListService.list(user())));
+    return LateListResponse.of(found(boardOverviewService.late(user())));
   }
 
   @GET

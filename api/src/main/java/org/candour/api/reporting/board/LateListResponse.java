@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
+import org.candour.application.reporting.board.ExplainedLateList;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.application.reporting.late.LateList;
 import org.candour.domain.rule.Sentence;
@@ -29,8 +30,9 @@ public record LateListResponse(
       Optional<LocalDate> due,
       String status,
       String statusText,
-      Optional<String> reason) {
-    static ItemResponse of(LateItem item) {
+      Optional<String> reason,
+      Optional<String> note) {
+    static ItemResponse of(LateItem item, Optional<String> note) {
       return new ItemResponse(
           WireCodes.of(item.kind()),
           item.id(),
@@ -42,16 +44,20 @@ public record LateListResponse(
           item.dates().map(DueDates::current),
           WireCodes.of(item.standing()),
           item.statusText(),
-          nonEmpty(item.reason()));
+          nonEmpty(item.reason()),
+          note);
     }
   }
 
-  static LateListResponse of(LateList list) {
+  static LateListResponse of(ExplainedLateList late) {
+    LateList list = late.list();
     return new LateListResponse(
         list.day(),
         list.counts().headline(),
         list.droppedSince(),
-        list.items().stream().map(ItemResponse::of).toList());
+        list.items().stream()
+            .map(item -> ItemResponse.of(item, Optional.ofNullable(late.notes().get(item))))
+            .toList());
   }
 
   /** A review is named with the task whose owner and dates are given. */

@@ -66,7 +66,10 @@ public class HistoryResource extends AbstractResource {
     TenantUser user = user();
     HistoryCommand.RemoveHistory command =
         new HistoryCommand.RemoveHistory(
-            id, Optional.ofNullable(item), json.optionalNarrative("reason").orElse(""));
+            id,
+            Optional.ofNullable(item),
+            json.optionalNarrative("reason").orElse(""),
+            json.flag("keepFigures"));
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return removed(historyService.remove(user, command, options));

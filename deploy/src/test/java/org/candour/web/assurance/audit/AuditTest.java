@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.candour.application.Casework;
 import org.candour.application.assurance.audit.AuditFormView;
@@ -253,6 +254,40 @@ class AuditTest {
                 .orElseThrow()
                 .isNil())
         .isTrue();
+  }
+
+  @Test
+  void asks_the_sender_to_confirm_a_negative_number_and_guesses_no_other_limit() {
+    String audit = sentToSchoolsAndPolice();
+
+    assertRefused(answerForSchools(SCHOOLS, audit, "contacts", "-3"), "negative number");
+    AuditFormView form = formOf(SCHOOLS, audit, "education", FIRST);
+    assertThat(
+            Stream.of("-3", "3")
+                .map(
+                    typed ->
+                        render(
+                                "form",
+                                form.of(),
+                                AuditFormPage.toAnswer(form),
+                                filled(FormData.empty().with("answer-contacts", typed)))
+                            .select("input[name=negatives]")
+                            .size()))
+        .containsExactly(1, 0);
+    done(answerForSchools(SCHOOLS, audit, "contacts", "150"));
+    List<Given> negative = List.of(given("contacts", "-3", ""));
+    assertThat(
+            done(execute(
+                    SCHOOLS,
+                    audit,
+                    new AnswerAudit("education", FIRST, negative, true, true, true)))
+                .audit()
+                .form("education", FIRST)
+                .orElseThrow()
+                .answers())
+        .extractingByKey("contacts")
+        .extracting(AuditAnswer::answer)
+        .isEqualTo("-3");
   }
 
   @Test

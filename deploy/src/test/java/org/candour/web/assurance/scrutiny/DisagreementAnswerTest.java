@@ -40,6 +40,7 @@ import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ManageCasePage;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.challenges.ChallengeAnswerForm;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
@@ -97,16 +98,24 @@ class DisagreementAnswerTest {
     demo.advance(Duration.ofDays(200));
     assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
         .as("a challenge beside work that has waited longer")
-        .contains("It has also been challenged or sent back.");
+        .contains(
+            "The Rapid Review Group has yet to answer the national Panel’s disagreement with the decision (asked on 10 June 2026).")
+        .doesNotContain(
+            "Record the answer", "Answer the national Panel’s disagreement with the decision:");
 
     Response answered =
-        new ChallengeAnswerForm(demo.casework().cases(), UNIT, reference)
+        new ChallengeAnswerForm(demo.casework().cases(), UNIT, reference, false)
             .submit(
                 flow(UNIT),
                 FormData.empty()
                     .with("answer", challenge + "-again")
                     .with("challenge-" + challenge, "We missed the hospital’s view."),
-                after -> Response.noContent().build());
+                confirmation -> {
+                  assertThat(confirmation)
+                      .as("the Panel is not the scrutineer")
+                      .isEqualTo(FlashMessage.DECISION_REOPENED);
+                  return Response.noContent().build();
+                });
 
     assertThat(answered.getStatus()).isEqualTo(204);
     assertThat(tasks()).isEmpty();
@@ -126,7 +135,7 @@ class DisagreementAnswerTest {
     demo.advance(Duration.ofDays(100));
     assertThat(done(demo.casework().boardOverview().paperWith(UNIT, "Noted.")).toString())
         .containsSubsequence("has waited 3 months", "to book the meeting to decide again.")
-        .doesNotContain("It has also been challenged");
+        .doesNotContain("has yet to answer");
   }
 
   @Test
@@ -151,6 +160,7 @@ class DisagreementAnswerTest {
   void of_an_audit_needs_reasons_and_is_raised_by_submitting_the_report() {
     decideInKent();
     demo.setEmail(UNIT, UNIT.person(), "Diane Whitlock", "diane@example.org");
+    demo.setEmail(UNIT, SCRUTINEER.person(), "Imran Qureshi", "imran@example.org");
     demo.mail(UNIT.partnership());
     ScrutinyAuditService audits = demo.casework().scrutinyAudits();
     String type =
@@ -193,7 +203,10 @@ class DisagreementAnswerTest {
 
     assertThat(tasks()).hasSize(1);
     assertThat(audits.paper(SCRUTINEER, audit).orElseThrow().passages().toString())
-        .contains("Decision challenged in " + reference, "The Rapid Review Group must answer")
+        .contains(
+            "Decision challenged in " + reference,
+            "The Rapid Review Group must answer",
+            "The auditor disagreed with the decision in the only case.")
         .doesNotContain("Pellam");
     demo.advance(Duration.ofMinutes(30));
     assertThat(demo.mail(UNIT.partnership()))
@@ -208,6 +221,16 @@ class DisagreementAnswerTest {
     demo.eraseText(UNIT, reference, "Yorick Pellam");
     assertThat(tasks()).hasSize(1);
     demo.onCase(UNIT, reference, new AnswerChallenge(challenge, "The criteria were not met."));
+    assertThat(
+            audits
+                .view(SCRUTINEER, audit)
+                .orElseThrow()
+                .work()
+                .orElseThrow()
+                .cases()
+                .get(0)
+                .challenge())
+        .contains("Answer: The decision stands");
     assertThat(page(SCRUTINEER))
         .contains("<strong>The decision stands</strong>", "The criteria were not met.")
         .doesNotContain("Pellam");

@@ -154,6 +154,9 @@ record AuditCommandHandler(
                   : given);
     }
     if (command.send()) {
+      if (!command.negativesConfirmed()) {
+        queryNegatives(answers);
+      }
       send(form, answers);
       forms.deleteDraft(command.agency(), command.subject());
     } else if (form.agency().own() && form.isEditable()) {
@@ -163,6 +166,25 @@ record AuditCommandHandler(
           Reason.authority(
               "Only the agency can save a draft, and only until its answers are moderated."));
     }
+  }
+
+  /** A question does not say whether it asks for a count, so only the sender can tell a slip. */
+  private void queryNegatives(Map<String, AuditAnswer> answers) {
+    List<AuditQuestion> questions = view.audit().questions();
+    List<Reason> reasons =
+        questions.stream()
+            .filter(
+                question ->
+                    answers.getOrDefault(question.id(), AuditAnswer.BLANK).isNegative(question))
+            .map(
+                question ->
+                    Reason.input(
+                        question.id(),
+                        "Question "
+                            + (questions.indexOf(question) + 1)
+                            + " has a negative number. Correct it, or confirm that it is right."))
+            .toList();
+    RollbackException.refuseIfAny(reasons);
   }
 
   /** The last form completes the agency's return. What the business unit enters is a report. */

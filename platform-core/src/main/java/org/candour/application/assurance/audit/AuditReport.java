@@ -19,6 +19,7 @@ import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditReportTemplate;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
@@ -32,6 +33,9 @@ import org.candour.engine.challenges.VisibleChallenge;
  *
  * @param step the step that sending it completes
  * @param owner whether the reader owns that step
+ * @param awaited the agencies whose forms a draft still lacks, unless their request is closed
+ * @param outdated the sections of a sent report that the record would now word differently. The
+ *     plan is not among them, because it is meant to move on
  */
 public record AuditReport(
     AuditView view,
@@ -39,7 +43,9 @@ public record AuditReport(
     StepStatus step,
     String title,
     List<Section> sections,
-    boolean owner) {
+    boolean owner,
+    List<AuditView.Party> awaited,
+    List<String> outdated) {
   /**
    * One section.
    *
@@ -108,8 +114,25 @@ public record AuditReport(
     return step.isDone();
   }
 
+  /** Says what sending it now would leave out. Empty if no form is awaited. */
+  public Optional<String> warning() {
+    if (awaited.isEmpty()) {
+      return Optional.empty();
+    }
+    String count = Plural.count(awaited.size(), "organisation has", "organisations have");
+    return Optional.of(
+        view.audit().rules().hasSubjects()
+            ? count + " not sent every form, so the results are incomplete."
+            : count
+                + " not replied. If you send the report now, it will have no organisation’s own grades or promised improvements.");
+  }
+
   public boolean canEdit() {
     return !isSent() && !view.caseView().caller().closed() && (owner || view.lead());
+  }
+
+  public boolean canCloseRequests() {
+    return canEdit() && view.caseView().caller().inBusinessUnit();
   }
 
   public boolean canSend() {

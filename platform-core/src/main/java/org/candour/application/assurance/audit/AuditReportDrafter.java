@@ -19,6 +19,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.rule.Plural;
@@ -49,12 +50,16 @@ final class AuditReportDrafter {
   private final long openConcerns;
 
   private AuditReportDrafter(
-      AuditView current, StepStatus step, List<JournalEntry> entries, long openConcerns) {
+      AuditView current,
+      StepStatus step,
+      List<JournalEntry> entries,
+      long openConcerns,
+      boolean statesOmissions) {
     this.openConcerns = openConcerns;
     this.view = current.asIn(entries);
     this.step = step;
     this.journal = Journal.of(entries);
-    this.results = new AuditResults(view, journal);
+    this.results = new AuditResults(view, journal, statesOmissions);
     this.plan = PlanProposals.in(journal).draft(ActionPlan.of(journal.known()));
     this.findings =
         new LearningJournal(entries)
@@ -86,7 +91,9 @@ final class AuditReportDrafter {
             .stream()
             .filter(UrgentConcern::isOpen)
             .count();
-    AuditReportDrafter drafter = new AuditReportDrafter(view, step, entries, openConcerns);
+    boolean statesOmissions = !step.isDone() || wasSentWithLayout(whole, last);
+    AuditReportDrafter drafter =
+        new AuditReportDrafter(view, step, entries, openConcerns, statesOmissions);
     Authority authority = request.authority();
     boolean owner =
         step.step()
@@ -110,7 +117,30 @@ final class AuditReportDrafter {
                 PrintGaps.around(
                     LetterheadService.texts(request),
                     Stream.of(title, template.name(), view.review().type().name()))));
-    return Optional.of(new AuditReport(view, template, step, title, sections, owner));
+    if (!step.isDone()) {
+      return Optional.of(
+          new AuditReport(
+              view, template, step, title, sections, owner, drafter.results.awaited(), List.of()));
+    }
+    AuditReportDrafter today =
+        new AuditReportDrafter(view, step, matter.history(), openConcerns, statesOmissions);
+    List<String> outdated =
+        sections.stream()
+            .filter(section -> !section.id().equals(AuditReportTemplate.PLAN))
+            .filter(section -> !section.listed().equals(today.listed(section.id())))
+            .map(section -> section.template().name())
+            .toList();
+    return Optional.of(
+        new AuditReport(view, template, step, title, sections, owner, List.of(), outdated));
+  }
+
+  private static boolean wasSentWithLayout(List<JournalEntry> whole, long sent) {
+    return whole.stream()
+        .anyMatch(
+            entry ->
+                entry.sequence() <= sent
+                    && entry.event() instanceof ReportEvent.ReportFiguresFrozen frozen
+                    && frozen.layout().isPresent());
   }
 
   /** An erasure removes a whole text, and a correction puts back the part that may stay. */

@@ -118,7 +118,9 @@ public record AuditReportService(CommandRunner runner, QueryRunner queries, Case
             reference,
             new ReportCommand.SubmitReport(review, Optional.empty()),
             CommandOptions.now(),
-            report -> new ReportEvent.ReportFiguresFrozen(review, Map.of()));
+            report ->
+                new ReportEvent.ReportFiguresFrozen(
+                    review, Map.of(), Optional.of(AuditResults.LAYOUT)));
     return outcome instanceof Outcome.Done<AuditReport> done
             && !done.result().printed().equals(printed.printed())
         ? List.of(PaperDispatch.CHANGED)

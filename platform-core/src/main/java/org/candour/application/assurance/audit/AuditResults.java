@@ -21,7 +21,11 @@ import org.candour.engine.validation.Journal;
  * An audit's grid, as its report prints it. The report has more readers than the grid, so it has no
  * subject's name, no concern, and none of an agency's own words but its promises.
  */
-record AuditResults(AuditView view, Journal journal) {
+record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
+
+  /** The first wording that says what the report leaves out. One sent earlier keeps its words. */
+  static final int LAYOUT = 2;
+
   String purpose() {
     int asked = view.agencies().size();
     int subjects = audit().subjects().size();
@@ -132,6 +136,12 @@ record AuditResults(AuditView view, Journal journal) {
               AuditView.Party::name,
               agency -> replies.stream().filter(reply -> reply.agency().equals(agency)).toList()));
       passages.addAll(promises());
+    } else if (statesOmissions) {
+      passages.add(
+          new Passage.Words(
+              "This report leaves out each organisation’s grades and promised improvements, because "
+                  + Plural.count(awaited().size(), "organisation has", "organisations have")
+                  + " yet to reply."));
     }
     return passages;
   }
@@ -232,6 +242,11 @@ record AuditResults(AuditView view, Journal journal) {
 
   /** An agency that has yet to answer must not see how another was graded. */
   private boolean awaitsForms() {
+    return !awaited().isEmpty();
+  }
+
+  /** Returns the agencies that owe a form, unless their request has been closed. */
+  List<AuditView.Party> awaited() {
     Set<String> closed =
         journal
             .active()
@@ -242,8 +257,9 @@ record AuditResults(AuditView view, Journal journal) {
                         : Stream.<String>empty())
             .collect(Collectors.toSet());
     return view.agencies().stream()
-        .anyMatch(
-            agency -> !audit().unanswered(agency.id()).isEmpty() && !closed.contains(agency.id()));
+        .filter(
+            agency -> !audit().unanswered(agency.id()).isEmpty() && !closed.contains(agency.id()))
+        .toList();
   }
 
   private int received() {

@@ -44,6 +44,7 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
    * @param outOf the number of decisions, or of referrals that met or missed their limit
    * @param eligible the number of cases that the scrutineer can audit
    * @param types the types of audit that they can begin
+   * @param unavailable for each of their other types, why they cannot
    * @param obstacle why they cannot begin one, whatever the cases
    */
   public record Candidate(
@@ -54,7 +55,13 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
       int eligible,
       Map<Unauditable, Integer> others,
       List<ReviewType> types,
+      List<String> unavailable,
       Optional<String> obstacle) {
+
+    /** Whether the scrutineer must say which type they want, even if only one is free. */
+    public boolean needsType() {
+      return types.size() + unavailable.size() > 1;
+    }
 
     public String partnership() {
       return caller.user().partnership().value();

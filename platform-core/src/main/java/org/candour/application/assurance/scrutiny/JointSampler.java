@@ -30,6 +30,21 @@ record JointSampler(RequestContext request, AuditFigure figure) {
         own.stream()
             .filter(type -> unfinished.stream().noneMatch(audit -> isOfType(audit, type)))
             .toList();
+    List<String> unavailable =
+        own.stream()
+            .flatMap(
+                type ->
+                    unfinished.stream()
+                        .filter(audit -> isOfType(audit, type))
+                        .limit(1)
+                        .map(
+                            audit ->
+                                "“"
+                                    + type.name()
+                                    + "” is not available. "
+                                    + submitFirst(audit)
+                                    + "."))
+            .toList();
     if (FigurePopulation.revealsOutcome(figure)
         && new ReviewSummaryQuery(request).isAuditingBlind()) {
       return new JointAuditChoice.Candidate(
@@ -40,6 +55,7 @@ record JointSampler(RequestContext request, AuditFigure figure) {
           0,
           Map.of(),
           free,
+          unavailable,
           Optional.of("Outcomes are hidden until you finish your blind audit"));
     }
     Optional<String> obstacle = Optional.empty();
@@ -59,6 +75,7 @@ record JointSampler(RequestContext request, AuditFigure figure) {
         population.reviews().size(),
         population.others(),
         free,
+        unavailable,
         obstacle);
   }
 
@@ -89,8 +106,11 @@ record JointSampler(RequestContext request, AuditFigure figure) {
       throw refused(
           candidate.obstacle().orElse("Cases that you can audit: " + candidate.eligibility()));
     }
-    if (chosenType.isEmpty() && candidate.types().size() > 1) {
-      throw RollbackException.refused(Reason.input("type", "Select the type of audit."));
+    if (chosenType.isEmpty() && candidate.needsType()) {
+      throw RollbackException.refused(
+          Reason.input(
+              "type",
+              ("Select the type of audit. " + String.join(" ", candidate.unavailable())).strip()));
     }
     Map<String, String> reviews = population().reviews();
     String reference =

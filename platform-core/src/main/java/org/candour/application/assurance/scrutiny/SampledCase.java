@@ -156,7 +156,7 @@ record SampledCase(
    */
   boolean tookPart() {
     return loaded.journal().entries().stream()
-        .filter(entry -> !(entry.event() instanceof ScrutinyAuditEvent))
+        .filter(entry -> !isOfAudit(entry.event()))
         .anyMatch(
             entry ->
                 entry.metadata().by().person().equals(request.person())
@@ -164,6 +164,13 @@ record SampledCase(
                     || entry.event().basedOnSitting().stream()
                         .flatMap(sitting -> sitting.present().stream())
                         .anyMatch(attendee -> attendee.person().equals(request.person())));
+  }
+
+  /** Auditing a case, and disagreeing with its decision afterwards, is no part of its review. */
+  private static boolean isOfAudit(JournalEvent event) {
+    return event instanceof ScrutinyAuditEvent
+        || (event instanceof ScrutinyEvent.DecisionChallenged challenged
+            && challenged.audit().isPresent());
   }
 
   /** A response recorded on a role's behalf belongs to its holder on that day. */

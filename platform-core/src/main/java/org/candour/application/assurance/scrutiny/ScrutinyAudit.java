@@ -219,7 +219,16 @@ public record ScrutinyAudit(
               sampled.map(found -> found.row().reference()),
               sampled
                   .map(found -> found.state(review.type()))
-                  .orElse(ScrutinyAuditView.CaseState.LEFT_OUT)));
+                  .orElse(ScrutinyAuditView.CaseState.LEFT_OUT),
+              sampled
+                  .filter(found -> submission().isPresent() && !found.isBlind())
+                  .flatMap(SampledCase::raised)
+                  .map(
+                      raised ->
+                          raised
+                              .answerLabel()
+                              .map("Answer: "::concat)
+                              .orElse("Not answered yet"))));
       sampled
           .filter(found -> !found.isBlind())
           .map(found -> text(found.answers(), ScrutinyRules.POINT_ID))

@@ -57,8 +57,13 @@ public record ScrutinyAuditView(
     }
   }
 
-  /** A sampled case. One that is left out has no reference. */
-  public record Case(int position, Optional<String> reference, CaseState state) {}
+  /**
+   * A sampled case. One that is left out has no reference.
+   *
+   * @param challenge how the challenge that the report raised was answered, or that it has not been
+   */
+  public record Case(
+      int position, Optional<String> reference, CaseState state, Optional<String> challenge) {}
 
   /** The author's sample and draft. The findings are empty while they follow the worksheets. */
   public record Work(

@@ -409,6 +409,12 @@ public record ScrutinyReport(
 
   /** Empty if no case was audited, or the report was submitted without these totals. */
   private Optional<String> verdicts() {
+    return total(WorksheetTotals.ONLY_VERDICT)
+        .map(verdict -> "The auditor " + verdict + " with the decision in the only case.")
+        .or(this::countedVerdicts);
+  }
+
+  private Optional<String> countedVerdicts() {
     return share(WorksheetTotals.AGREED)
         .map(
             agreed -> {

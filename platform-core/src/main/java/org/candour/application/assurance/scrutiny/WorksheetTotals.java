@@ -46,6 +46,12 @@ record WorksheetTotals(
   /** A report without this total keeps the wording in which an earlier release submitted it. */
   static final String WRITTEN_FOR = "Written for";
 
+  /**
+   * Words the verdict on a single case, unless it is full agreement. An earlier release's reports
+   * lack it.
+   */
+  static final String ONLY_VERDICT = "View of the only decision";
+
   /** Only reports that an earlier release submitted have this total. */
   static final String DECIDED_ON_TIME = "Decided within the time limit";
 
@@ -55,6 +61,7 @@ record WorksheetTotals(
   static final Set<String> SUMMARISED =
       Set.of(
           WRITTEN_FOR,
+          ONLY_VERDICT,
           SAMPLE,
           AUDITED,
           AGREED,
@@ -120,6 +127,11 @@ record WorksheetTotals(
     addShare(lines, AGREED, done, verdict("agree"));
     addShare(lines, PARTLY_AGREED, done, verdict("partly"));
     addShare(lines, DISAGREED, done, verdict("disagree"));
+    if (done.size() == 1 && !verdict("agree").test(done.get(0))) {
+      lines.add(
+          new Section.Line(
+              ONLY_VERDICT, verdict("partly").test(done.get(0)) ? "partly agreed" : "disagreed"));
+    }
     others.ifPresent(
         total -> {
           lines.add(new Section.Line(OTHERS_AGREED, total.agree() + " of " + total.total()));

@@ -49,12 +49,25 @@ public sealed interface AuditCommand extends Command {
    *
    * @param restUnavailable whether to answer every blank question with “no information available”
    * @param send whether to send the form as well
+   * @param negativesConfirmed whether the sender has checked that any negative number is meant
    */
   @Stored("AnswerAudit")
   @CommandLabel("Answer the questions of an audit")
   record AnswerAudit(
-      String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send)
-      implements AuditCommand {}
+      String agency,
+      String subject,
+      List<Given> answers,
+      boolean restUnavailable,
+      boolean send,
+      boolean negativesConfirmed)
+      implements AuditCommand {
+
+    /** Creates a command that confirms no negative number. */
+    public AnswerAudit(
+        String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send) {
+      this(agency, subject, answers, restUnavailable, send, false);
+    }
+  }
 
   /** Records moderated grades. Each one's evidence is the reason for it. */
   @Stored("ModerateAudit")

@@ -33,11 +33,18 @@ public sealed interface HistoryCommand extends Command {
    * Deletes a past review, or one of its items.
    *
    * @param item the id of a finding, recommendation or action; empty for the whole review
+   * @param keepFigures whether to dispose of a whole review, which erases only its words
    */
   @Stored("RemoveHistory")
   @CommandLabel("Remove imported history")
-  record RemoveHistory(String review, Optional<String> item, String reason)
-      implements HistoryCommand {}
+  record RemoveHistory(String review, Optional<String> item, String reason, boolean keepFigures)
+      implements HistoryCommand {
+
+    /** Creates a command that also takes it out of the figures. */
+    public RemoveHistory(String review, Optional<String> item, String reason) {
+      this(review, item, reason, false);
+    }
+  }
 
   /**
    * Deletes every past review.

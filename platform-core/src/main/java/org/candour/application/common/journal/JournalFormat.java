@@ -27,9 +27,11 @@ import java.util.Set;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.ContactCommand;
+import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.ImportPeople;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.PersonCommand;
@@ -157,6 +159,9 @@ public final class JournalFormat {
             .addMixIn(ScrutinyEvent.ScrutinyNoted.class, ScrutinyNoteMixin.class)
             .addMixIn(ScrutinyCommand.NoteScrutiny.class, ScrutinyNoteMixin.class)
             .addMixIn(ReportEvent.ReportSubmitted.class, ReportSubmittedMixin.class)
+            .addMixIn(ReportEvent.ReportFiguresFrozen.class, FiguresFrozenMixin.class)
+            .addMixIn(AuditCommand.AnswerAudit.class, AnswerAuditMixin.class)
+            .addMixIn(HistoryCommand.RemoveHistory.class, KeepFiguresMixin.class)
             .addMixIn(ReportEvent.ReportRedirected.class, ReportRedirectedMixin.class)
             .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
             .addMixIn(PeriodReportCommand.WriteSection.class, TextFormatMixin.class)
@@ -236,6 +241,24 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     List<String> replacing();
+  }
+
+  /** Omits a missing layout, to match entries written before the field existed. */
+  interface FiguresFrozenMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Integer> layout();
+  }
+
+  /** Omits a confirmation that was not given, to match requests serialised before it existed. */
+  interface AnswerAuditMixin {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean negativesConfirmed();
+  }
+
+  /** Omits the usual choice, to match requests serialised before there was another. */
+  interface KeepFiguresMixin {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean keepFigures();
   }
 
   /** Omits empty values, which a reader treats as unknown. */

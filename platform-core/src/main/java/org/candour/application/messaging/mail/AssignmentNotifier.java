@@ -78,6 +78,7 @@ public record AssignmentNotifier(
       enqueueRequested(previous, recipients);
     }
     FamilyContactNotifier.enqueue(context, caseId, entries);
+    new ChallengeNotifier(mailEnqueuer()).enqueue(caseId, caseFile(all), after, entries);
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()

@@ -107,6 +107,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender, Map<String, Cas
               CASE,
               mail -> ReviewerNotifier.render(mail.row(), mail.reference(), mail.loaded())),
           about(
+              ChallengeNotifier::handles,
+              CASE,
+              mail -> ChallengeNotifier.render(mail.row(), mail.reference(), mail.loaded())),
+          about(
               FamilyContactNotifier::handles,
               CASE,
               mail -> FamilyContactNotifier.render(mail.row(), mail.reference(), mail.loaded())),

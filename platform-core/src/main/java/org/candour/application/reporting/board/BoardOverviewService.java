@@ -23,7 +23,9 @@ import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
 import org.candour.application.reporting.figures.ThemeIndex;
 import org.candour.application.reporting.figures.Total;
+import org.candour.application.reporting.late.LateList;
 import org.candour.application.reporting.late.LateListQuery;
+import org.candour.application.reporting.late.LateListService;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.application.reporting.summary.ReviewSummaries;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
@@ -55,6 +57,11 @@ public record BoardOverviewService(QueryRunner queries) {
                 request.caller(),
                 request.today(),
                 new PaperLayout(new BoardPaper(request).current(false))));
+  }
+
+  /** Returns everything that is late or waiting today, with what holds it up. */
+  public Optional<ExplainedLateList> late(TenantUser user) {
+    return new LateListService(queries).list(user, ExplainedLateList::of);
   }
 
   /** Counts the figures for the last 12 months if they have changed, so that no reader waits. */
@@ -187,8 +194,15 @@ public record BoardOverviewService(QueryRunner queries) {
     WaitingItems items = WaitingItems.forReader(request, summaries);
     List<WaitingItems.Decision> decisions = items.decisionsIn(summaries::canOpen);
     MatterTitles titles = new MatterTitles(request, summaries, false);
-    List<BoardOverview.Item> closures =
-        items.closures(new LateListQuery(request).forReader()).map(ClosureDecision::item).toList();
+    LateList late = new LateListQuery(request).forReader();
+    List<BoardOverview.Item> toDecide =
+        Stream.of(
+                items.answers(late, decisions).map(AwaitedAnswer::item),
+                decisions.stream().map(decision -> decision.item(titles)),
+                items.closures(late).map(ClosureDecision::item))
+            .flatMap(Function.identity())
+            .toList();
+
     List<CountedRow> overdue =
         Figures.of(framework, summaries, query.currentYear()).rows(Measure.ACTIONS_OVERDUE);
     return new BoardOverview(
@@ -196,13 +210,9 @@ public record BoardOverviewService(QueryRunner queries) {
         figures.day(),
         items.nextMeeting(decisions),
         Stream.concat(
-                Stream.concat(
-                        decisions.stream().map(decision -> decision.item(titles)),
-                        closures.stream())
-                    .limit(MAX_DECISIONS),
-                items.overdueActions(overdue).stream())
+                toDecide.stream().limit(MAX_DECISIONS), items.overdueActions(overdue).stream())
             .toList(),
-        Math.max(0, decisions.size() + closures.size() - MAX_DECISIONS),
+        Math.max(0, toDecide.size() - MAX_DECISIONS),
         items.changes(),
         new BoardOverview.Topics(
             new LiveReviewChart(request, figures, summaries).chart(),

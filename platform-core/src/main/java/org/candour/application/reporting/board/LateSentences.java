@@ -122,6 +122,10 @@ record LateSentences(
   /** Its owner is not left to answer for it alone, if it cannot start yet. */
   private String worstTask() {
     LateItem.Line worst = item.tasks().get(0);
+    if (worst.answerer().isPresent() && progress.isPresent()) {
+      // Each challenge has a sentence of its own.
+      return "";
+    }
     String owed =
         worst.name().equals(item.title())
             ? "Owner: " + worst.owner() + "."
@@ -171,11 +175,14 @@ record LateSentences(
                     .formatted(timeSince(task), Sentence.day(task.first().orElseThrow())));
   }
 
-  private String challenge() {
-    boolean behindWorse =
-        item.tasks().stream().anyMatch(task -> task.standing() == Standing.CHALLENGED)
-            && item.tasks().get(0).standing() != Standing.CHALLENGED;
-    return behindWorse ? "It has also been challenged or sent back." : "";
+  private Stream<String> challenges() {
+    return progress.stream()
+        .flatMap(
+            words ->
+                item.tasks().stream()
+                    .filter(task -> task.answerer().isPresent())
+                    .map(words::unanswered))
+        .distinct();
   }
 
   private String timeSince(LateItem.Line task) {
@@ -193,11 +200,12 @@ record LateSentences(
         position,
         Stream.of(
                 Stream.of(details),
+                challenges(),
                 progress.map(words -> words.paused(item)).stream(),
                 passedTarget(),
                 progress.map(ReviewProgressWords::unpublished).stream(),
                 missedNationalDuties(),
-                Stream.of(challenge(), reason),
+                Stream.of(reason),
                 otherWaits())
             .flatMap(Function.identity())
             .filter(text -> !text.isEmpty())

@@ -24,8 +24,8 @@ record OwnerActions(String owner, List<LateItem.Line> actions) {
       return new SummaryLine(
           "",
           date(Plural.choose(overdue.size(), "Was due ", "Oldest due "), overdue),
-          owner,
-          "has " + Plural.count(overdue.size(), "overdue action") + ".",
+          subject(),
+          Plural.count(overdue.size(), "action is", "actions are") + " overdue.",
           (awaitingSignOff(unsigned.size(), overdue.size())
                   + morePostponed(postponed)
                   + moreDropped(dropped))
@@ -36,18 +36,23 @@ record OwnerActions(String owner, List<LateItem.Line> actions) {
       return new SummaryLine(
           "",
           date("First due ", postponed),
-          owner,
-          "has " + Plural.count(postponed.size(), "action") + " postponed,",
+          subject(),
+          Plural.count(postponed.size(), "action is", "actions are") + " postponed,",
           until(postponed) + moreDropped(dropped),
           false);
     }
     return new SummaryLine(
         "",
         date("First due ", actions),
-        owner,
-        "has " + Plural.count(dropped, "action") + " closed",
+        subject(),
+        Plural.count(dropped, "action was", "actions were") + " closed",
         "without being completed.",
         false);
+  }
+
+  /** An owner's name can be singular or plural, so no verb has to agree with it. */
+  private String subject() {
+    return owner + ":";
   }
 
   private static String awaitingSignOff(int unsigned, int overdue) {

@@ -212,10 +212,12 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
             .toList();
     MatterTitles titles = new MatterTitles(request, summaries, copy.circulated());
     List<FirstPage.Request> requests =
-        Stream.concat(
+        Stream.of(
+                waiting.answers(late, decisions).map(this::toDecide),
                 decisions.stream()
                     .map(decision -> toDecide(decision, titles, raised.contains(decision))),
                 waiting.closures(late).map(this::toDecide))
+            .flatMap(Function.identity())
             .toList();
     String deciders =
         group.map(this::groupName).orElse("the board") + (raised.isEmpty() ? "" : " or the board");
@@ -331,6 +333,17 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         decision.isOverdue(summaries.day()),
         List.of(new CountedRow(decision.review(), summaries.day())),
         Optional.of(decision.review()).filter(summaries::canOpen).map(ReviewSummary::path));
+  }
+
+  private FirstPage.Request toDecide(AwaitedAnswer answer) {
+    return new FirstPage.Request(
+        answer.task().name(),
+        answer.review().label(),
+        "",
+        answer.when(summaries.day()),
+        false,
+        sources(answer.review()),
+        answer.review().path());
   }
 
   private FirstPage.Request toDecide(ClosureDecision closure) {

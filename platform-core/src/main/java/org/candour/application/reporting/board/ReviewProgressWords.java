@@ -239,10 +239,35 @@ record ReviewProgressWords(
     String rest =
         "At least " + Plural.count(more, "more task is", "more tasks are") + " late or waiting.";
 
-    return Stream.concat(
-            named.stream().map(task -> sentence(task, "also ")),
-            Stream.of(rest).filter(any -> more > 0))
-        .toList();
+    return Stream.concat(further(named), Stream.of(rest).filter(any -> more > 0)).toList();
+  }
+
+  /** The waits that are worded alike share a sentence, because it is read aloud. */
+  private Stream<String> further(List<Task> waits) {
+    Map<String, List<String>> byOpening = new LinkedHashMap<>();
+    for (Task task : waits) {
+      Wait wait = waitFor(task, "also ");
+      byOpening.computeIfAbsent(wait.opening(), any -> new ArrayList<>()).add(wait.rest());
+    }
+    return byOpening.entrySet().stream().map(alike -> alike.getKey() + series(alike.getValue()));
+  }
+
+  /** A task's name can hold commas and "and", so semicolons divide them. */
+  private static String series(List<String> endings) {
+    int last = endings.size() - 1;
+    return endings.subList(0, last).stream()
+            .map(text -> text.replaceFirst("\\.$", "") + "; ")
+            .collect(Collectors.joining("", "", last == 0 ? "" : "and "))
+        + endings.get(last);
+  }
+
+  /** Says who must answer a challenge, or reconsider a decision that was sent back. */
+  String unanswered(LateItem.Line challenge) {
+    return "%s has yet to %s (asked on %s)."
+        .formatted(
+            Sentence.capitalise(challenge.answerer().orElseThrow().inSentence(framework)),
+            Sentence.uncapitalise(challenge.name()),
+            Sentence.day(challenge.first().orElseThrow()));
   }
 
   /** Whether a task is past its own date, and holds up some of the late work. */
@@ -347,17 +372,20 @@ record ReviewProgressWords(
 
   /** Returns a whole sentence about a task. */
   String sentence(Task task) {
-    return sentence(task, "");
+    Wait wait = waitFor(task, "");
+    return wait.opening() + wait.rest();
   }
 
-  private String sentence(Task task, String adverb) {
-    if (task.kind().isForAgency()) {
-      return "It is " + adverb + "waiting " + forAgencies(task);
-    }
+  /** A sentence about a task, divided where it begins to differ from one about another. */
+  private record Wait(String opening, String rest) {}
 
+  private Wait waitFor(Task task, String adverb) {
+    if (task.kind().isForAgency()) {
+      return new Wait("It is " + adverb + "waiting ", forAgencies(task));
+    }
     return forOwner(task)
-        .map(words -> "It has " + adverb + "waited " + timeWaited(task) + " " + words)
-        .orElseGet(() -> Sentence.capitalise(adverb + "to do: ") + withOwner(task));
+        .map(words -> new Wait("It has " + adverb + "waited ", timeWaited(task) + " " + words))
+        .orElseGet(() -> new Wait(Sentence.capitalise(adverb + "to do: "), withOwner(task)));
   }
 
   String timeWaited(Task task) {

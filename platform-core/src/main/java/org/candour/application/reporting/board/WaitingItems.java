@@ -135,6 +135,21 @@ final class WaitingItems {
         : Stream.empty();
   }
 
+  /**
+   * Returns the challenges that are waiting for an answer. A decision that was sent back is left to
+   * the list of decisions, if it is there.
+   */
+  Stream<AwaitedAnswer> answers(LateList late, List<Decision> decisions) {
+    return AwaitedAnswer.in(late, framework, isWanted)
+        .filter(
+            answer ->
+                decisions.stream()
+                    .noneMatch(
+                        decision ->
+                            decision.review().reference().equals(answer.review().reference())
+                                && decision.step().id().equals(answer.task().step())));
+  }
+
   /** Returns the decisions that can be made now in some records, most urgent first. */
   List<Decision> decisionsIn(Predicate<ReviewSummary> wanted) {
     List<ReviewType> types =

@@ -1,5 +1,6 @@
 package org.candour.application.reporting.history;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,7 @@ import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.HistoryEvent;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.LazyList;
 
@@ -73,7 +75,10 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   private HistoryTarget target(RequestContext request, HistoryContents contents) {
     AccessScope scope = new AccessScope(request.person(), true, Set.of(), request.today());
     List<PastReview> visible =
-        contents == HistoryContents.REVIEWS ? List.of() : new VisibleHistory(request).all();
+        contents == HistoryContents.REVIEWS
+            ? List.of()
+            : new VisibleHistory(request)
+                .all().stream().filter(review -> !review.isDisposedOf()).toList();
     TenantUser user = request.caller().user();
     List<CaseRow> cases = request.tx().cases().accessibleTo(request.partnership(), scope);
     return new HistoryTarget(
@@ -262,7 +267,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
         });
   }
 
-  /** Deletes a past review, or one of its items, for good. */
+  /** Deletes a past review or one of its items for good, or disposes of the review. */
   public Outcome<Integer> remove(
       TenantUser user, HistoryCommand.RemoveHistory command, CommandOptions options) {
     return write(user, command, options, context -> remove(context, command));
@@ -303,13 +308,38 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             .find(command.review())
             .filter(found -> command.item().map(id -> found.item(id).isPresent()).orElse(true))
             .orElseThrow(HistoryService::notFound);
-    recordRemoval(context, journal, List.of(review), command.item(), command.reason());
+    if (command.keepFigures()) {
+      requireDisposable(PastReviewView.of(context.request(), review), command);
+      recordRemoval(context, journal, List.of(review), Optional.empty(), command.reason(), true);
+      repository.save(context.partnership(), List.of(review.disposedOf()));
+      return 1;
+    }
+    recordRemoval(context, journal, List.of(review), command.item(), command.reason(), false);
     command
         .item()
         .ifPresentOrElse(
             item -> repository.save(context.partnership(), List.of(review.without(item))),
             () -> repository.delete(context.partnership(), List.of(review.id())));
     return 1;
+  }
+
+  private static void requireDisposable(PastReviewView view, HistoryCommand.RemoveHistory command) {
+    if (command.item().isPresent() || !view.isDueForDisposal()) {
+      throw RollbackException.refused(
+          Reason.input(
+              "keepFigures",
+              "Only a whole review that is due for disposal can be kept in the figures."));
+    }
+    int open = view.review().openActions().size();
+    if (open > 0) {
+      throw RollbackException.refused(
+          Reason.input(
+                  "keepFigures",
+                  "This review has "
+                      + Plural.count(open, "open action")
+                      + ", so it cannot be disposed of yet.")
+              .withRemedy("Give each to its owner, or import the plan again with its outcome."));
+    }
   }
 
   private static int removeAll(CommandContext context, HistoryCommand.RemoveAllHistory command) {
@@ -324,7 +354,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
               : "To confirm, enter the number of past reviews, which is " + ids.size() + ".";
       throw RollbackException.refused(Reason.input("reviews", message));
     }
-    recordRemoval(context, journal, reviews, Optional.empty(), command.reason());
+    recordRemoval(context, journal, reviews, Optional.empty(), command.reason(), false);
     repository.delete(context.partnership(), ids);
     return ids.size();
   }
@@ -334,7 +364,8 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
       PartnershipData.StoredJournal journal,
       List<PastReview> reviews,
       Optional<String> item,
-      String reason) {
+      String reason,
+      boolean figuresKept) {
     List<String> ids = reviews.stream().map(PastReview::id).toList();
     Stream<String> removed =
         item.isEmpty()
@@ -343,15 +374,14 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
                 .flatMap(review -> review.items().stream())
                 .filter(each -> each.id().equals(item.get()))
                 .map(PastItem::text);
-    append(
-        context,
-        journal,
-        new HistoryEvent.HistoryRemoved(
-            ids,
-            item,
-            Map.of(
-                HistoryEvent.HistoryRemoved.REASON,
-                new Value.Text(ErasureReason.without(removed, reason)))));
+    Map<String, Value> answers = new HashMap<>();
+    answers.put(
+        HistoryEvent.HistoryRemoved.REASON, new Value.Text(ErasureReason.without(removed, reason)));
+    if (figuresKept) {
+      answers.put(HistoryEvent.HistoryRemoved.FIGURES_KEPT, new Value.YesNo(true));
+    }
+    append(context, journal, new HistoryEvent.HistoryRemoved(ids, item, answers));
+
     new HistoryQuotations(context.request(), reviews, item).erase();
     // A saved form may hold the tables of an import.
     context

@@ -90,6 +90,10 @@ final class PastReviewParser {
     if (row.isRejected()) {
       return Optional.empty();
     }
+    if (before.isEmpty() && wasDisposedOf(after)) {
+      return row.reject(
+          "A review of this type, referred and decided on these dates, has been disposed of and is still counted.");
+    }
     seenAt.put(key, cells.source());
     if (before.filter(old -> content(old).equals(content(after))).isPresent()) {
       return row.reject(HistoryChange.UNCHANGED);
@@ -118,6 +122,18 @@ final class PastReviewParser {
                 option(type.get(), after.outcome()).map(DecisionOption::label).orElse(""),
                 after.isUnderWay() ? "Under way" : LondonTime.format(after.dates().end()),
                 String.join(", ", names.themes(after.themes())))));
+  }
+
+  /** Disposal erases the reference, so an old tracker would otherwise count the review twice. */
+  private boolean wasDisposedOf(PastReview review) {
+    return references.contains("")
+        && target.stored().stream()
+            .anyMatch(
+                old ->
+                    old.isDisposedOf()
+                        && old.type().equals(review.type())
+                        && old.dates().received().equals(review.dates().received())
+                        && old.dates().decided().equals(review.dates().decided()));
   }
 
   /** Two trackers can use the same reference, so the title or date of referral must agree too. */

@@ -43,7 +43,9 @@ public record PastReviewView(
             .flatMap(item -> item.progress().done().stream())
             .reduce(review.dates().end(), (a, b) -> b.isAfter(a) ? b : a);
     return retention
-        .filter(period -> !review.isUnderWay() && review.continuedIn().isEmpty())
+        .filter(
+            period ->
+                !review.isUnderWay() && review.continuedIn().isEmpty() && !review.isDisposedOf())
         .map(period -> period.from(ended));
   }
 

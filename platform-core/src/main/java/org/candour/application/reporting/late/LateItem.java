@@ -142,8 +142,14 @@ public record LateItem(
    *
    * @param task its owner has no code, so that organisations which share a name share a line
    * @param status its standing in words, with any new date
+   * @param answerer who owes it, if it is the answer to a challenge
    */
-  public record Line(Task task, Standing standing, String status) {
+  public record Line(Task task, Standing standing, String status, Optional<OwingParty> answerer) {
+
+    /** Creates the line of a task that answers no challenge. */
+    public Line(Task task, Standing standing, String status) {
+      this(task, standing, status, Optional.empty());
+    }
 
     static Line of(Task task, RequestContext request) {
       Standing standing = task.standing(request.now()).orElse(Standing.DELAYED);
@@ -156,7 +162,8 @@ public record LateItem(
               OwingParty.of(task).nameIn(request.framework()),
               task.timing()),
           standing,
-          status(standing, dates, "extended") + (missed ? " after a missed deadline" : ""));
+          status(standing, dates, "extended") + (missed ? " after a missed deadline" : ""),
+          Optional.of(OwingParty.of(task)).filter(party -> standing == Standing.CHALLENGED));
     }
 
     /** Creates the task of a line. */
@@ -207,7 +214,7 @@ public record LateItem(
     }
 
     Line named(String other) {
-      return new Line(printed(step(), other, owner(), task.timing()), standing, status);
+      return new Line(printed(step(), other, owner(), task.timing()), standing, status, answerer);
     }
 
     /** Words a standing, given the verb for a date that has moved. */

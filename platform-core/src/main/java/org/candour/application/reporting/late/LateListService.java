@@ -1,6 +1,7 @@
 package org.candour.application.reporting.late;
 
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
@@ -10,6 +11,11 @@ import org.candour.application.reporting.figures.FigureQuery;
 /** Serves the list of late work to those who have the partnership's figures. */
 public record LateListService(QueryRunner queries) {
   public Optional<LateList> list(TenantUser user) {
+    return list(user, (request, late) -> late);
+  }
+
+  /** Reads the list, and adds to it in the same transaction. */
+  public <T> Optional<T> list(TenantUser user, BiFunction<RequestContext, LateList, T> then) {
     return queries.find(
         user,
         ReadKind.COMPARISON,
@@ -18,7 +24,7 @@ public record LateListService(QueryRunner queries) {
                 .map(
                     query -> {
                       request.accessLog().logComparison(request.caller());
-                      return query.forReader();
+                      return then.apply(request, query.forReader());
                     }));
   }
 

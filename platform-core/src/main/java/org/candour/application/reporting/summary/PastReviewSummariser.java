@@ -33,7 +33,7 @@ public record PastReviewSummariser(PartnershipData data) {
     ReviewSummary summary =
         new ReviewSummary(
             review.id(),
-            review.reference(),
+            review.label(),
             "",
             review.countsAsReview()
                 ? ReviewSummary.Kind.IMPORTED

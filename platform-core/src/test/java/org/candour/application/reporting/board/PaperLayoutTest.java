@@ -182,12 +182,20 @@ class PaperLayoutTest {
                     List.of(overdue, action(Standing.AWAITING_SIGN_OFF), dropped),
                     List.of(postponed),
                     List.of(dropped, dropped))
-                .map(actions -> new OwnerActions("Police", actions).line())
-                .map(line -> line.when() + ": " + line.position() + " " + line.detail()))
+                .map(actions -> new OwnerActions("Other organisations", actions).line())
+                .map(
+                    line ->
+                        line.when()
+                            + ": "
+                            + line.subject()
+                            + " "
+                            + line.position()
+                            + " "
+                            + line.detail()))
         .containsExactly(
-            "Oldest due 1 Mar 2027: has 2 overdue actions. Of these, 1 is reported as done and awaits sign-off. 1 more was closed without being completed.",
-            "First due 1 Mar 2027: has 1 action postponed, to 1 May 2027.",
-            "First due 1 Mar 2027: has 2 actions closed without being completed.");
+            "Oldest due 1 Mar 2027: Other organisations: 2 actions are overdue. Of these, 1 is reported as done and awaits sign-off. 1 more was closed without being completed.",
+            "First due 1 Mar 2027: Other organisations: 1 action is postponed, to 1 May 2027.",
+            "First due 1 Mar 2027: Other organisations: 2 actions were closed without being completed.");
   }
 
   private static LateItem.Line action(Standing standing) {

@@ -96,6 +96,26 @@ class ReviewProgressWordsTest {
         .doesNotContain("resubmitted", "paused");
   }
 
+  @Test
+  void further_waits_share_one_sentence() {
+    LateItem item =
+        item(
+            overdue("a", "File it", false),
+            overdue("b", "Sign it", false),
+            overdue("c", "Send it", false));
+    List<Task> tasks =
+        List.of(
+            task("a", Task.Kind.DO, new TaskOwner("post:clerk", "the clerk"), "File it"),
+            task("b", Task.Kind.DO, new TaskOwner("post:chair", "the chair"), "Sign it"),
+            task("c", Task.Kind.DO, new TaskOwner("post:lead", "the lead"), "Send it"));
+
+    assertThat(
+            new ReviewProgressWords(POLICY, signedOff(MAY, true).review(), true, tasks, DAY)
+                .otherWaits(item, Optional.empty(), late -> false))
+        .containsExactly(
+            "It has also waited 3 months for the clerk to file it; 3 months for the chair to sign it; and 3 months for the lead to send it.");
+  }
+
   private static ReviewProgressWords with(Task task) {
     return new ReviewProgressWords(POLICY, signedOff(MAY, true).review(), true, List.of(task), DAY);
   }

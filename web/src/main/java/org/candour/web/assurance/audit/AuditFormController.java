@@ -67,7 +67,8 @@ public class AuditFormController extends AbstractTaskController {
                                 subject,
                                 answers(view, data),
                                 data.is("do", "nothing"),
-                                sends),
+                                sends,
+                                data.is("negatives", "yes")),
                             options),
                     next,
                     sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.ANSWERS_SAVED));

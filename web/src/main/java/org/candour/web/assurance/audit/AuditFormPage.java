@@ -12,6 +12,7 @@ import org.candour.engine.audit.AuditAnswer;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormView;
 
 /**
  * View model of one agency's form, for answering, reading or moderating.
@@ -56,6 +57,17 @@ public record AuditFormPage(
       AuditAnswer stored,
       AuditAnswer moderated,
       String lastTime) {}
+
+  /** Whether the form, as it is shown, has a negative number that the sender must confirm. */
+  public boolean hasNegative(FormView form) {
+    return lines.stream()
+        .anyMatch(
+            line ->
+                new AuditAnswer(form.value("answer-" + line.id()).strip(), "", "")
+                    .isNegative(
+                        new AuditQuestion(
+                            line.id(), line.text(), AuditQuestion.Kind.valueOf(line.kind()))));
+  }
 
   static AuditFormPage toAnswer(AuditFormView view) {
     List<String> grades = new ArrayList<>(view.of().audit().grades());

@@ -14,6 +14,7 @@ import org.candour.application.assurance.audit.AuditReportService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.meetings.files.AttachmentService;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Shows an audit's report, and handles writing and sending it. */
 @Path("p/{partnership}/cases/{reference}/audit/report")
 public class AuditReportController extends AbstractPageController {
+  @Inject EmailAvailability email;
   @Inject AuditReportService auditReportService;
   @Inject AttachmentService attachments;
 
@@ -96,7 +98,7 @@ public class AuditReportController extends AbstractPageController {
             report,
             data,
             saver(report, id),
-            new ChallengeAnswerForm(caseService, user(), reference),
+            new ChallengeAnswerForm(caseService, user(), reference, email.hasServer()),
             this::open);
   }
 

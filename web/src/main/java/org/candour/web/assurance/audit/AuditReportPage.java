@@ -13,6 +13,7 @@ import org.candour.application.common.sections.SectionedDocument;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditReportTemplate;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
 import org.candour.web.assurance.learning.LearningUrls;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
@@ -26,6 +27,8 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
   private static final int MAX_SOURCES = 200;
 
   private static final int SUGGESTED_SOURCES = 4;
+
+  private static final int MAX_CLOSINGS = 5;
 
   static AuditReportPage of(AuditReport report, String id) {
     return new AuditReportPage(
@@ -62,6 +65,19 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
                 base + "/actions",
                 "upload",
                 base + step + "?manual=true"));
+    destinations.put("audit", AuditUrls.of(report.view()).base());
+    for (AuditView.Party agency : closable(report)) {
+      destinations.put(
+          "close-" + agency.id(),
+          base
+              + Urls.of(
+                  "returns",
+                  report.view().review().review(),
+                  report.view().audit().rules().returns(),
+                  agency.id(),
+                  "change")
+              + "?do=close");
+    }
     if (isAboutFindings(id)) {
       destinations.put(
           "add-finding",
@@ -84,6 +100,23 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
         .with(
             ChallengeList.atStep(
                 matter, report.view().review().review(), report.template().step().id()));
+  }
+
+  /** A long list is left to the audit's own page. */
+  private static List<AuditView.Party> closable(AuditReport report) {
+    return report.canCloseRequests() && report.awaited().size() <= MAX_CLOSINGS
+        ? report.awaited()
+        : List.of();
+  }
+
+  /** Returns the agencies whose requests the warning offers to close. */
+  public List<AuditView.Party> closings() {
+    return closable(report);
+  }
+
+  /** Names the sections that are out of date, or is empty. */
+  public String outdated() {
+    return Sentence.and(report.outdated().stream().map(name -> "“" + name + "”").toList());
   }
 
   private static boolean isAboutFindings(String id) {

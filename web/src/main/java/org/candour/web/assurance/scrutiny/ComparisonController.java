@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.late.LateListService;
 import org.candour.application.work.scrutiny.ScrutinyWorkspaceService;
 import org.candour.domain.time.LondonTime;
@@ -26,6 +27,7 @@ public class ComparisonController extends AbstractComparisonController {
   @Inject ScrutinyWorkspaceService workspaceService;
 
   @Inject LateListService lateListService;
+  @Inject BoardOverviewService boardOverviewService;
   @Inject PageClock clock;
 
   @GET
@@ -48,8 +50,8 @@ public class ComparisonController extends AbstractComparisonController {
                 .map(ScrutinyWorkspace::caller)
                 .flatMap(
                     caller ->
-                        lateListService
-                            .list(caller.user())
+                        boardOverviewService
+                            .late(caller.user())
                             .map(list -> LateTable.of(caller, list))
                             .stream())
                 .toList()));

@@ -27,7 +27,15 @@ public record JointChoicePage(
       String name,
       long percent,
       String typeField,
-      List<Option> types) {}
+      List<Option> types) {
+
+    /** Says which types of audit are not offered, and why. It is usually empty. */
+    public String typeHint() {
+      return candidate.unavailable().isEmpty()
+          ? ""
+          : String.join(" ", candidate.unavailable()) + " Another type has its own questions.";
+    }
+  }
 
   static String typeField(String partnership) {
     return "audit-type-" + partnership;
@@ -51,7 +59,7 @@ public record JointChoicePage(
         PartnershipFigures.shortName(candidate.name()),
         Math.round(100.0 * candidate.count() / Math.max(1, candidate.outOf())),
         typeField(candidate.partnership()),
-        candidate.canChoose() && candidate.types().size() > 1
+        candidate.canChoose() && candidate.needsType()
             ? candidate.types().stream().map(type -> new Option(type.id(), type.name())).toList()
             : List.of());
   }

@@ -77,8 +77,8 @@ public record ScrutinyAuditPage(
   private static Row row(String url, ScrutinyAuditView.Case sampled) {
     return new Row(
         worksheet(url, sampled.reference(), sampled.position()),
-        sampled.state().label(),
-        colour(sampled.state()));
+        sampled.challenge().orElse(sampled.state().label()),
+        sampled.challenge().isPresent() ? "grey" : colour(sampled.state()));
   }
 
   static Link worksheet(String auditUrl, Optional<String> reference, int position) {

@@ -1,5 +1,6 @@
 package org.candour.web.assurance.scrutiny;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.ChallengeSubject;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 /** Shows and records a scrutineer's notes on a case and the partnership's answers. */
 @Path("p/{partnership}/cases/{reference}/scrutiny")
 public class ScrutinyNotesController extends AbstractTaskController {
+
+  @Inject EmailAvailability email;
   private static final String PANEL = "national-panel";
   private static final Control<Note> KIND =
       Control.choice(
@@ -63,16 +67,8 @@ public class ScrutinyNotesController extends AbstractTaskController {
       String next = DeclarationLinks.returnPath(view.caller(), data.text("next")).orElse(here);
       Supplier<Response> answer =
           () ->
-              new ChallengeAnswerForm(caseService, user(), reference)
-                  .submit(
-                      flow,
-                      data,
-                      answered ->
-                          PageResponses.redirectTo(
-                              next,
-                              ChallengeAnswerForm.decidesAgain(data)
-                                  ? FlashMessage.DECISION_REOPENED
-                                  : FlashMessage.CHALLENGE_ANSWERED));
+              new ChallengeAnswerForm(caseService, user(), reference, email.hasServer())
+                  .submit(flow, data, confirmation -> PageResponses.redirectTo(next, confirmation));
       // A challenge that is answered beside another form leads back to that form.
       return next.equals(CaseHeader.url(view.caller(), reference))
           ? thenNextTask(answer)

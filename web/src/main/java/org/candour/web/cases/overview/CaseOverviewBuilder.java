@@ -15,6 +15,7 @@ import org.candour.engine.assessment.ReviewEnding;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.progress.NationalDeadline;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
@@ -175,6 +176,13 @@ public record CaseOverviewBuilder(
         .anyMatch(later -> later.state() == StepStatus.State.MET);
   }
 
+  /** The reader may be told of a challenge without seeing the task to answer it. */
+  private boolean isChallenged(ReviewStatus review) {
+    return view().challenges().stream()
+        .map(VisibleChallenge::challenge)
+        .anyMatch(challenge -> challenge.isOpen() && challenge.concerns(review.review()));
+  }
+
   /**
    * Lists the reader's tasks in the case, and other people's in the review. Outside the business
    * unit, returns that have a table of their own are not listed again.
@@ -198,7 +206,10 @@ public record CaseOverviewBuilder(
     return new CasePage.Tasks(
         rows.isEmpty() ? awaited(all).stream().toList() : List.of(),
         rows.stream().limit(1).toList(),
-        all.isEmpty() && view().reads(review.review()) && review.isFinished(),
+        all.isEmpty()
+            && view().reads(review.review())
+            && review.isFinished()
+            && !isChallenged(review),
         rows.stream().skip(1).toList(),
         (int) all.stream().filter(shown -> shown.own() && shown.task().rank().queued()).count(),
         view().caller().canManageCases()

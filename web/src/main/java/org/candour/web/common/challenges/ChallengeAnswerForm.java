@@ -7,6 +7,7 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.Control;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -14,7 +15,8 @@ import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.QuestionControls;
 
 /** Takes the answer to a challenge, from any form that shows its card. */
-public record ChallengeAnswerForm(CaseService cases, TenantUser user, String reference) {
+public record ChallengeAnswerForm(
+    CaseService cases, TenantUser user, String reference, boolean hasMailServer) {
   /** Followed by a challenge's sequence number, the field for its answer. */
   static final String FIELD = "challenge-";
 
@@ -29,7 +31,7 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
   }
 
   /** Whether the user pressed "Decide again". */
-  public static boolean decidesAgain(FormData data) {
+  private static boolean decidesAgain(FormData data) {
     return data.text(BUTTON).endsWith(AGAIN);
   }
 
@@ -43,7 +45,8 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
         .toList();
   }
 
-  public Response submit(FormFlow flow, FormData data, Function<CaseView, Response> next) {
+  /** Records the answer, and passes on the words that confirm it. */
+  public Response submit(FormFlow flow, FormData data, Function<FlashMessage, Response> next) {
     long challenge = QuestionControls.numberOrZero(data.text(BUTTON).replace(AGAIN, ""));
     Control<String> answer =
         Control.narrative(FIELD + challenge, "Your answer").required("Enter your answer");
@@ -59,6 +62,14 @@ public record ChallengeAnswerForm(CaseService cases, TenantUser user, String ref
                         ? new ScrutinyCommand.DecideAgain(challenge, answer.get(data))
                         : new ScrutinyCommand.AnswerChallenge(challenge, answer.get(data)),
                     options),
-            next);
+            (CaseView answered) -> next.apply(confirmation(data, challenge)));
+  }
+
+  private FlashMessage confirmation(FormData data, long challenge) {
+    boolean untold = cases.cannotTellOfAnswer(user, reference, challenge, hasMailServer);
+    if (decidesAgain(data)) {
+      return untold ? FlashMessage.DECISION_REOPENED_NOT_EMAILED : FlashMessage.DECISION_REOPENED;
+    }
+    return untold ? FlashMessage.CHALLENGE_ANSWERED_NOT_EMAILED : FlashMessage.CHALLENGE_ANSWERED;
   }
 }

@@ -154,10 +154,9 @@ public record SectionFlow<T>(Function<T, SectionEditor> editors, Function<T, For
           return answers.submit(
               form(saved),
               current,
-              answered ->
+              confirmation ->
                   unsent.isEmpty()
-                      ? PageResponses.redirectTo(
-                          editors.apply(saved).url(), FlashMessage.CHALLENGE_ANSWERED)
+                      ? PageResponses.redirectTo(editors.apply(saved).url(), confirmation)
                       : form(reload.get()).show(current));
         });
   }

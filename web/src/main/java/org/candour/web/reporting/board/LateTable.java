@@ -2,10 +2,9 @@ package org.candour.web.reporting.board;
 
 import java.util.List;
 import org.candour.application.common.request.Caller;
-import org.candour.application.reporting.board.LateBlocks;
+import org.candour.application.reporting.board.ExplainedLateList;
 import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperLayout;
-import org.candour.application.reporting.late.LateList;
 import org.candour.document.write.pdf.Passage;
 import org.candour.web.common.Urls;
 
@@ -13,8 +12,8 @@ import org.candour.web.common.Urls;
 public record LateTable(
     String partnership, String base, PaperBlock verdict, List<Passage.StatusTable> tables) {
 
-  public static LateTable of(Caller caller, LateList list) {
-    return of(caller, new PaperLayout(new LateBlocks(list, item -> List.of()).all()));
+  public static LateTable of(Caller caller, ExplainedLateList late) {
+    return of(caller, late.tables());
   }
 
   static LateTable of(Caller caller, PaperLayout paper) {

@@ -39,6 +39,9 @@ import org.candour.web.common.form.FormPage;
 public class HistoryController extends AbstractPageController {
   private static final int MAX_FORM_BYTES = 256 * 1024;
   private static final Control<String> REASON = Control.text("reason");
+  private static final Control<String> FIGURES =
+      Control.choice(
+          "keepFigures", List.of("yes", "no"), "Select whether to keep it in the figures");
   private static final Control<Integer> REVIEWS =
       Control.text("reviews").map(text -> numberOrZero(text.replace(",", "")));
 
@@ -113,24 +116,30 @@ public class HistoryController extends AbstractPageController {
   public Response removalForm(
       @PathParam("pastReview") String id, @QueryParam("pastItem") @DefaultValue("") String item) {
     Caller caller = manager();
-    PastReview review = view(caller, id).review();
-    return removalFlow(caller, review, item(review, item)).show();
+    PastReviewView view = view(caller, id);
+    return removalFlow(caller, view, item(view.review(), item)).show();
   }
 
   @POST
   @Path("{pastReview}/removal")
   public Response remove(@PathParam("pastReview") String id, FormData data) {
     Caller caller = manager();
-    PastReview review = view(caller, id).review();
-    Optional<PastItem> item = item(review, data.text("pastItem"));
+    PastReviewView view = view(caller, id);
+    Optional<PastItem> item = item(view.review(), data.text("pastItem"));
     HistoryCommand.RemoveHistory command =
-        new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), REASON.find(data).orElse(""));
-    return removalFlow(caller, review, item)
+        new HistoryCommand.RemoveHistory(
+            id,
+            item.map(PastItem::id),
+            REASON.find(data).orElse(""),
+            data.is(FIGURES.name(), "yes"));
+    return removalFlow(caller, view, item)
         .submit(
             data,
             options -> historyService.remove(user(), command, options),
             HistoryListPage.url(caller) + (item.isPresent() ? Urls.of(id) : ""),
-            FlashMessage.HISTORY_REMOVED);
+            command.keepFigures()
+                ? FlashMessage.HISTORY_DISPOSED_OF
+                : FlashMessage.HISTORY_REMOVED);
   }
 
   @GET
@@ -165,12 +174,20 @@ public class HistoryController extends AbstractPageController {
         .controls(REVIEWS);
   }
 
-  private FormFlow removalFlow(Caller caller, PastReview review, Optional<PastItem> item) {
-    return removalFlow(
-        caller,
-        () ->
-            RemovalPage.of(
-                caller, review, item, copies(Optional.of(review.id()), item.map(PastItem::id))));
+  private FormFlow removalFlow(Caller caller, PastReviewView view, Optional<PastItem> item) {
+    PastReview review = view.review();
+    boolean due = item.isEmpty() && view.isDueForDisposal();
+    FormFlow flow =
+        removalFlow(
+            caller,
+            () ->
+                RemovalPage.of(
+                        caller,
+                        review,
+                        item,
+                        copies(Optional.of(review.id()), item.map(PastItem::id)))
+                    .dueForDisposal(due));
+    return due ? flow.controls(FIGURES) : flow;
   }
 
   private List<Copy> copies(Optional<String> review, Optional<String> item) {

@@ -53,7 +53,7 @@ public record HistoryListPage(
               .collect(Collectors.joining(", "));
       return new Row(
           HistoryListPage.url(caller) + Urls.of(review.id()),
-          review.reference(),
+          review.label(),
           review.title(),
           view.summary().typeName(),
           review.state() == PastReview.State.PLAN_ONLY

@@ -33,7 +33,8 @@ public record PastReviewPage(
     List<Item> recommendations,
     List<Item> otherActions,
     String removal,
-    List<Link> next) {
+    List<Link> next,
+    boolean due) {
 
   /** A labelled value. */
   public record Detail(String label, String value) {}
@@ -61,8 +62,11 @@ public record PastReviewPage(
     PastReview review = view.review();
     return new PastReviewPage(
         view.summary().typeName(),
-        review.reference() + (review.title().isEmpty() ? "" : ": " + review.title()),
-        "Imported on " + LondonTime.format(review.imported()) + " from " + review.source() + ".",
+        review.label() + (review.title().isEmpty() ? "" : ": " + review.title()),
+        "Imported on "
+            + LondonTime.format(review.imported())
+            + (review.isDisposedOf() ? "" : " from " + review.source())
+            + ".",
         details(view),
         items(caller, view, review.items(PastItem.Kind.FINDING)),
         items(caller, view, review.items(PastItem.Kind.RECOMMENDATION)),
@@ -75,7 +79,8 @@ public record PastReviewPage(
             review,
             review.isUnderWay()
                 || (review.countsAsReview()
-                    && review.dates().ended().or(review.dates()::published).isEmpty())));
+                    && review.dates().ended().or(review.dates()::published).isEmpty())),
+        view.isDueForDisposal());
   }
 
   /** Returns the links to where a review's work goes on, or can be made to. */
@@ -89,7 +94,7 @@ public record PastReviewPage(
                     Link.to(
                         "Open case " + live.reference(),
                         base(caller) + Urls.of("cases", live.reference()))));
-    if (HistoryService.canImport(caller) && mayBeUnfinished) {
+    if (HistoryService.canImport(caller) && mayBeUnfinished && !review.isDisposedOf()) {
       String type =
           caller.framework().reviews().containsKey(review.type()) ? Urls.of(review.type()) : "";
       links.add(
@@ -142,7 +147,9 @@ public record PastReviewPage(
   }
 
   private static List<Item> items(Caller caller, PastReviewView view, List<PastItem> items) {
-    return items.stream().map(item -> item(caller, view, item)).toList();
+    return view.review().isDisposedOf()
+        ? List.of()
+        : items.stream().map(item -> item(caller, view, item)).toList();
   }
 
   private static Item item(Caller caller, PastReviewView view, PastItem item) {

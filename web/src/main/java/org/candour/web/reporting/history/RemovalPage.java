@@ -7,6 +7,7 @@ import org.candour.application.cases.copies.Copy;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.domain.form.Option;
 import org.candour.domain.rule.Plural;
 import org.candour.web.common.Urls;
 import org.candour.web.records.erasure.ImpactSummary;
@@ -16,6 +17,7 @@ import org.candour.web.records.erasure.ImpactSummary;
  *
  * @param item the id of the one item to remove; empty otherwise
  * @param all whether everything is removed, which is confirmed by the number of reviews
+ * @param due whether it is a whole review that is due for disposal
  */
 public record RemovalPage(
     String title,
@@ -24,7 +26,28 @@ public record RemovalPage(
     String back,
     String item,
     boolean all,
-    ImpactSummary impact) {
+    ImpactSummary impact,
+    boolean due) {
+
+  /** Returns the form with the choice of keeping the review in the figures, if it is due. */
+  RemovalPage dueForDisposal(boolean isDue) {
+    return new RemovalPage(
+        isDue ? "Dispose of this past review?" : title,
+        description,
+        action,
+        back,
+        item,
+        all,
+        impact,
+        isDue);
+  }
+
+  /** Returns the answers to whether it stays in the figures. */
+  public List<Option> figures() {
+    return List.of(
+        new Option("yes", "Yes, erase its reference and words, and keep counting it"),
+        new Option("no", "No, it should not have been imported"));
+  }
 
   static RemovalPage ofAll(Caller caller, long reviews, List<Copy> copies) {
     String url = HistoryListPage.url(caller);
@@ -38,7 +61,8 @@ public record RemovalPage(
         url,
         "",
         true,
-        ImpactSummary.of(copies));
+        ImpactSummary.of(copies),
+        false);
   }
 
   private static String openActions(PastReview review) {
@@ -51,7 +75,7 @@ public record RemovalPage(
     String url = HistoryListPage.url(caller) + Urls.of(review.id());
     if (selected.isEmpty()) {
       String description =
-          review.reference()
+          review.label()
               + ", with its findings, recommendations and actions."
               + openActions(review);
       return new RemovalPage(
@@ -61,7 +85,8 @@ public record RemovalPage(
           url,
           "",
           false,
-          ImpactSummary.of(copies));
+          ImpactSummary.of(copies),
+          false);
     }
     PastItem item = selected.get();
     String title = "Remove this " + item.kind().name().toLowerCase(Locale.UK) + "?";
@@ -73,6 +98,7 @@ public record RemovalPage(
         url,
         item.id(),
         false,
-        ImpactSummary.of(copies));
+        ImpactSummary.of(copies),
+        false);
   }
 }

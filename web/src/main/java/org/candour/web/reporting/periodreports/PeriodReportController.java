@@ -16,6 +16,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.files.AttachmentService;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
@@ -54,6 +55,7 @@ public class PeriodReportController extends AbstractPageController {
   private static final Control<LocalDate> DUE =
       Control.date("due", "The due date").required("Enter the due date");
 
+  @Inject EmailAvailability email;
   @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
 
@@ -171,7 +173,7 @@ public class PeriodReportController extends AbstractPageController {
 
   private Response answerChallenge(PeriodReportView report, String id, FormData data) {
     ChallengeAnswerForm answers =
-        new ChallengeAnswerForm(caseService, user(), found(report.reference()));
+        new ChallengeAnswerForm(caseService, user(), found(report.reference()), email.hasServer());
     return editor(id).answer(report, data, saver(id), answers, () -> open());
   }
 

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.sections.ReportText;
+import org.candour.application.messaging.mail.EmailAvailability;
 import org.candour.application.reviews.reports.ReportSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportService;
@@ -53,6 +54,7 @@ public class ReportController extends AbstractTaskController {
   private static final String REASON = "reason";
   private static final String CHAIR = "chair";
 
+  @Inject EmailAvailability email;
   @Inject ReportService reportService;
 
   /** Opens the editor for those who are writing the report, and otherwise shows all of it. */
@@ -221,7 +223,11 @@ public class ReportController extends AbstractTaskController {
                 user(), reference, saving(section, input, data.is("do", "redraft")), options);
     if (SectionFlow.hasAnswer(data)) {
       return editor.answer(
-          report, data, saver, new ChallengeAnswerForm(caseService, user(), reference), this::open);
+          report,
+          data,
+          saver,
+          new ChallengeAnswerForm(caseService, user(), reference, email.hasServer()),
+          this::open);
     }
     if (SectionFlow.continues(data)) {
       return editor.submit(

@@ -109,6 +109,10 @@ public record PastItem(
         id, kind, number, parent, other, themes, goodPractice, progress, notes, source, tracked);
   }
 
+  PastItem disposedOf() {
+    return new PastItem(id, kind, "", parent, "", themes, goodPractice, progress, "", "", tracked);
+  }
+
   PastItem withoutParent() {
     return new PastItem(
         id, kind, number, "", text, themes, goodPractice, progress, notes, source, tracked);

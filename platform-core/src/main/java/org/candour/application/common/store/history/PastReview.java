@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A review from before the partnership used the service. Absent texts are empty.
  *
- * @param reference the partnership's own reference
+ * @param reference the partnership's own reference; empty once it has been disposed of
  * @param type the id of its review type
  * @param title its title or pseudonym
  * @param outcome the id of the option decided
@@ -198,6 +198,33 @@ public record PastReview(
     List<PastItem> changed =
         items.stream().map(item -> item.withText(change.apply(item.text()))).toList();
     return with(new String(newTitle, 0, newTitle.length), changed, continuedIn);
+  }
+
+  /** Returns what disposal leaves: the dates, outcome, themes and progress that figures count. */
+  public PastReview disposedOf() {
+    return new PastReview(
+        id,
+        "",
+        type,
+        "",
+        outcome,
+        dates,
+        themes,
+        "",
+        "",
+        imported,
+        items.stream().map(PastItem::disposedOf).toList(),
+        state,
+        continuedIn);
+  }
+
+  public boolean isDisposedOf() {
+    return reference.isEmpty();
+  }
+
+  /** Returns its reference, or says why it has none. */
+  public String label() {
+    return isDisposedOf() ? "Past review (disposed of)" : reference;
   }
 
   public PastReview withItems(List<PastItem> others) {
