@@ -2905,7 +2905,7 @@ components:
           properties:
             do: { type: string, enum: [propose-recommendation] }
             review: { type: string, maxLength: 200 }
-            changes: { type: string, maxLength: 200, description: "A proposal to reword, or an adopted recommendation to supersede." }
+            changes: { type: string, maxLength: 200, description: "A proposal or an adopted recommendation to reword. Once adopted, the new words supersede the old and keep their actions and response." }
             recommends: { type: string, maxLength: 20000 }
             how: { type: string, maxLength: 20000, description: "How practice should change. Required if the framework has `each says how`." }
     ProposeActions:
@@ -3140,14 +3140,14 @@ components:
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
-          required: [do, action, agency, by, reason]
+          required: [do, action, agency, by]
           properties:
             do: { type: string, enum: [change-action] }
             action: { type: string, maxLength: 200 }
             agency: { type: string, maxLength: 200 }
             person: { type: string, minLength: 1, maxLength: 80 }
             by: { $ref: "#/components/schemas/GivenDay" }
-            reason: { type: string, maxLength: 20000 }
+            reason: { type: string, maxLength: 20000, description: "Required, unless this gives more time that the owner has asked for. Their reason then stands." }
     AnswerAction:
       description: Signs off an action's progress report, or reopens the action and states what remains to be done.
       allOf:

@@ -45,7 +45,7 @@ public final class ActionCommandParser {
         json.text("agency"),
         json.optionalPerson("person"),
         json.day("by"),
-        json.narrative("reason"));
+        json.optionalNarrative("reason").orElse(""));
   }
 
   static CaseCommand answer(JsonRequest json, Framework framework) {

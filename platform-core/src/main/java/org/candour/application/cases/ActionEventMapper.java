@@ -36,7 +36,9 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
               changeAction.agency(),
               changeAction.person(),
               changeAction.dueOn(),
-              Map.of(ActionChanged.REASON, new Value.Text(changeAction.reason()))));
+              changeAction.reason().isBlank()
+                  ? Map.of()
+                  : Map.of(ActionChanged.REASON, new Value.Text(changeAction.reason()))));
     }
     if (command instanceof ActionCommand.DeclineActionTime decline) {
       return List.of(

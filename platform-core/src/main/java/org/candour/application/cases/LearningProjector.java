@@ -60,6 +60,7 @@ public final class LearningProjector implements CaseListener {
 
   private static boolean affectsLearning(JournalEntry entry) {
     return isLearning(entry)
+        || entry.event() instanceof ActionPlanEvent.RecommendationAnswered
         || entry.event() instanceof PublicationEvent.ReleaseWithdrawn
         || entry.event() instanceof CorrectionEvent.Corrected
         || entry.event() instanceof ReviewEvent.CaseVoided
@@ -83,14 +84,14 @@ public final class LearningProjector implements CaseListener {
               filed.repeated(),
               filed.shared()));
     }
-    for (ActionPlan.Recommendation made : assessment.plan().recommendations()) {
+    for (ActionPlan.Recommendation made : assessment.plan().latestWordings()) {
       rows.add(
           new FindingRow(
               caseId,
               made.recommendation(),
               made.review(),
               true,
-              journal.dayOf(made.sequence()),
+              journal.dayOf(made.firstMade()),
               journal.themesOf(made.recommendation()),
               false,
               false,

@@ -43,7 +43,7 @@ record ProposalEventMapper(CommandContext context, PlanProposals proposals) {
 
   private JournalEvent recommendation(ProposalCommand.ProposeRecommendation propose) {
     Map<String, Value> answers = wording(propose.text(), propose.how());
-    Optional<String> changes = propose.changes().map(proposals::currentId);
+    Optional<String> changes = propose.changes().map(proposals::adoptedId);
     if (changes.filter(id -> id.startsWith(ProposalEvent.ID_PREFIX)).isEmpty()) {
       return new RecommendationProposed(
           ProposalEvent.ID_PREFIX + proposals.nextNumber(), propose.review(), changes, answers);

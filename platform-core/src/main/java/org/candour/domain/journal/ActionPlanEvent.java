@@ -176,6 +176,9 @@ public sealed interface ActionPlanEvent extends JournalEvent {
     /** The answer key for the reason. */
     public static final String REASON = "reason";
 
+    /** The answer key that marks a replacement as the same recommendation in new words. */
+    public static final String REWORDED = "replaced-by-new-words";
+
     /** The partnership's response. */
     public enum Response {
       ACCEPTED("Accepted"),
@@ -196,6 +199,11 @@ public sealed interface ActionPlanEvent extends JournalEvent {
 
     public RecommendationAnswered {
       answers = Map.copyOf(answers);
+    }
+
+    /** Returns the recommendation that says the same in new words, if that is what replaces it. */
+    public Optional<String> rewordedAs() {
+      return supersededBy.filter(id -> answers.containsKey(REWORDED));
     }
   }
 

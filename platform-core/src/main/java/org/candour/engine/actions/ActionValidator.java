@@ -222,7 +222,8 @@ public record ActionValidator(
     }
     if (actionAgreed
         .recommendation()
-        .flatMap(now.plan()::recommendation)
+        .map(this::rewordedBy)
+        .flatMap(now.plan()::latestWording)
         .filter(ActionPlan.Recommendation::needsNoAction)
         .isPresent()) {
       result.addViolation(
@@ -250,6 +251,14 @@ public record ActionValidator(
     }
   }
 
+  /** New words will keep the response to the recommendation that they are proposed for. */
+  private String rewordedBy(String id) {
+    return PlanProposals.in(caseFile.journal()).find(id).orElse(null)
+            instanceof ProposalEvent.RecommendationProposed made
+        ? made.supersedes().orElse(id)
+        : id;
+  }
+
   private boolean isProposed(String recommendation) {
     return PlanProposals.in(caseFile.journal())
         .find(recommendation)
@@ -270,7 +279,9 @@ public record ActionValidator(
           Reason.input("by", "The action already has this owner and due date.")
               .withRemedy("Change the owner or the due date."));
     }
-    requireText(actionChanged, REASON, "Enter a reason for the change.");
+    if (!action.isGivenMoreTimeBy(actionChanged) || actionChanged.answers().containsKey(REASON)) {
+      requireText(actionChanged, REASON, "Enter a reason for the change.");
+    }
     boolean staysShared =
         action.sharedBy().isPresent()
             && actionChanged.agency().isEmpty()
@@ -414,6 +425,14 @@ public record ActionValidator(
       result.addViolation(
           Reason.integrity("recommendation", "That recommendation is not part of this case."));
       return;
+    }
+    if (now.plan()
+        .recommendation(answered.recommendation())
+        .flatMap(ActionPlan.Recommendation::rewordedAs)
+        .isPresent()) {
+      result.addViolation(
+          Reason.integrity("recommendation", "That recommendation has been reworded.")
+              .withRemedy("Respond to its latest wording instead."));
     }
     if (answered.response() == Response.NOT_ACCEPTED
         && now.plan().actionsFor(Optional.of(answered.recommendation())).stream()

@@ -1,5 +1,6 @@
 package org.candour.engine.assessment;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
    *
    * @param sequence the sequence number of the entry that made it
    * @param fromReport whether it was adopted by signing off the report that lists it
+   * @param firstMade the sequence number of the entry that made it before any rewording
    */
   public record Recommendation(
       String recommendation,
@@ -43,7 +45,41 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       Value text,
       Optional<Value> how,
       Optional<RecommendationAnswered> answer,
-      boolean fromReport) {
+      boolean fromReport,
+      long firstMade) {
+    private Recommendation answered(RecommendationAnswered given) {
+      return new Recommendation(
+          recommendation,
+          sequence,
+          review,
+          step,
+          text,
+          how,
+          Optional.of(given),
+          fromReport,
+          firstMade);
+    }
+
+    /**
+     * Returns these words with the origin of the earlier ones, and their response if it has none.
+     */
+    private Recommendation inPlaceOf(Recommendation earlier) {
+      return new Recommendation(
+          recommendation,
+          sequence,
+          review,
+          earlier.step,
+          text,
+          how,
+          answer.or(earlier::answer),
+          fromReport,
+          earlier.firstMade);
+    }
+
+    /** Returns the id of its latest wording, if this is an earlier one. */
+    public Optional<String> rewordedAs() {
+      return answer.flatMap(RecommendationAnswered::rewordedAs);
+    }
 
     /** Returns the reason given with the partnership's response. */
     public Optional<Value> reason() {
@@ -73,6 +109,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
   public static ActionPlan of(List<KnownEntry> journal) {
     Map<String, Recommendation> recommendations = new LinkedHashMap<>();
     Map<String, ActionStatus> actions = new LinkedHashMap<>();
+    Map<String, RecommendationAnswered> reworded = new HashMap<>();
     for (KnownEntry known : journal) {
       JournalEvent event = known.event();
       if (event instanceof ProposalEvent.ProposalAdopted adopted) {
@@ -93,20 +130,15 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                 recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
                 Optional.ofNullable(recommended.answers().get(Recommended.HOW)),
                 Optional.empty(),
-                recommended.comesFromReport()));
+                recommended.comesFromReport(),
+                known.sequence()));
       } else if (event instanceof RecommendationAnswered answered) {
-        recommendations.computeIfPresent(
-            answered.recommendation(),
-            (id, made) ->
-                new Recommendation(
-                    id,
-                    made.sequence(),
-                    made.review(),
-                    made.step(),
-                    made.text(),
-                    made.how(),
-                    Optional.of(answered),
-                    made.fromReport()));
+        if (answered.rewordedAs().isPresent()) {
+          reworded.put(answered.recommendation(), answered);
+        } else {
+          recommendations.computeIfPresent(
+              answered.recommendation(), (id, made) -> made.answered(answered));
+        }
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
             actionAgreed.action(),
@@ -120,11 +152,41 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                     .withTimeRequest(TimeRequest.after(before, known)));
       }
     }
+    if (!reworded.isEmpty()) {
+      Rewordings rewordings = Rewordings.in(journal);
+      passOn(recommendations, reworded, rewordings);
+      actions.replaceAll(
+          (id, action) ->
+              action
+                  .recommendation()
+                  .map(named -> action.relinked(named, rewordings.latest(named)))
+                  .orElse(action));
+    }
     // Actions survive the withdrawal of their recommendation.
     actions.replaceAll((id, action) -> action.unlinkedUnlessIn(recommendations.keySet()));
     return recommendations.isEmpty() && actions.isEmpty()
         ? NONE
         : new ActionPlan(List.copyOf(recommendations.values()), List.copyOf(actions.values()));
+  }
+
+  /** Gives each latest wording what its earlier ones had, and marks those as replaced by it. */
+  private static void passOn(
+      Map<String, Recommendation> recommendations,
+      Map<String, RecommendationAnswered> reworded,
+      Rewordings rewordings) {
+    Map<String, Recommendation> byLatest = new HashMap<>();
+    recommendations.replaceAll(
+        (id, made) -> {
+          String latest = rewordings.latest(id);
+          Recommendation whole =
+              byLatest.merge(latest, made, (earlier, later) -> later.inPlaceOf(earlier));
+          RecommendationAnswered replaced = reworded.get(id);
+          return replaced == null || latest.equals(id)
+              ? whole
+              : made.answered(
+                  new RecommendationAnswered(
+                      id, replaced.response(), Optional.of(latest), replaced.answers()));
+        });
   }
 
   private static ActionStatus after(ActionStatus before, KnownEntry known, JournalEvent event) {
@@ -181,6 +243,16 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     return recommendations.stream()
         .filter(recommendation -> recommendation.recommendation().equals(id))
         .findFirst();
+  }
+
+  /** Finds the latest wording of a recommendation. */
+  public Optional<Recommendation> latestWording(String id) {
+    return recommendation(id).flatMap(made -> recommendation(made.rewordedAs().orElse(id)));
+  }
+
+  /** Returns each recommendation once, in its latest wording. */
+  public List<Recommendation> latestWordings() {
+    return recommendations.stream().filter(made -> made.rewordedAs().isEmpty()).toList();
   }
 
   /**

@@ -140,6 +140,15 @@ public record ActionStatus(
         : this;
   }
 
+  /**
+   * Whether a change only agrees to the owner's request for more time, whose reason then serves.
+   */
+  public boolean isGivenMoreTimeBy(ActionChanged change) {
+    return pendingTimeRequest().isPresent()
+        && change.agency().equals(agency)
+        && change.dueOn().isAfter(by());
+  }
+
   ActionStatus changed(ActionChanged actionChanged, LocalDate on) {
     return new ActionStatus(
         action,
@@ -152,7 +161,8 @@ public record ActionStatus(
         dates.movedTo(actionChanged.dueOn(), on),
         actionChanged.dueOn().equals(by())
             ? movedBecause
-            : Optional.ofNullable(actionChanged.answers().get(ActionChanged.REASON)),
+            : Optional.ofNullable(actionChanged.answers().get(ActionChanged.REASON))
+                .or(() -> pendingTimeRequest().map(TimeRequest::reason)),
         sharedBy.filter(owners -> actionChanged.agency().isEmpty()),
         description,
         agreed,

@@ -154,8 +154,13 @@ public final class PlanProposals {
   }
 
   /** Returns the id that a proposal was adopted under. Any other id is returned as it is. */
-  public String currentId(String id) {
+  public String adoptedId(String id) {
     return adopted.getOrDefault(id, id);
+  }
+
+  /** Returns the id that a recommendation has now, after its adoption and any rewording. */
+  public String currentId(String id) {
+    return Rewordings.in(journal.known()).latest(adoptedId(id));
   }
 
   /** Returns the day on which one of them was last changed. */
@@ -258,7 +263,11 @@ public final class PlanProposals {
         earlier,
         RecommendationAnswered.Response.SUPERSEDED,
         Optional.of(by),
-        Map.of(RecommendationAnswered.REASON, SUPERSEDED_BECAUSE));
+        Map.of(
+            RecommendationAnswered.REASON,
+            SUPERSEDED_BECAUSE,
+            RecommendationAnswered.REWORDED,
+            new Value.YesNo(true)));
   }
 
   private static Map<String, Value> answersOf(ProposalEvent proposal) {

@@ -46,7 +46,7 @@ public final class RecommendationFollowUp {
       return Optional.empty();
     }
     return unanswered
-        .flatMap(made -> journal.find(made.sequence()).stream())
+        .flatMap(made -> journal.find(made.firstMade()).stream())
         .map(known -> LondonTime.dayOf(known.entry().metadata().recorded()))
         .findFirst();
   }

@@ -20,6 +20,7 @@ import org.candour.domain.journal.LearningEvent.LearningMeetingCancelled;
 import org.candour.domain.journal.LearningEvent.LearningMeetingHeld;
 import org.candour.domain.journal.LearningEvent.LearningShared;
 import org.candour.domain.journal.LearningEvent.RecommendationClassified;
+import org.candour.engine.assessment.Rewordings;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -29,10 +30,12 @@ public final class LearningJournal {
 
   private final Journal journal;
   private final List<KnownEntry> entries;
+  private final Rewordings rewordings;
 
   /** Reads a whole journal, or the part of it that one person may see. */
   public LearningJournal(List<JournalEntry> history) {
     this.journal = Journal.of(history);
+    this.rewordings = Rewordings.in(journal.known());
     this.entries =
         journal.known().stream().filter(known -> known.event() instanceof LearningEvent).toList();
   }
@@ -65,11 +68,22 @@ public final class LearningJournal {
                   known.sequence(),
                   known.happened().day(),
                   recorded.textOf(LearningEvent.FINDING),
-                  classification));
+                  withLatestWordings(classification)));
         }
       }
     }
     return findings;
+  }
+
+  private FindingClassified withLatestWordings(FindingClassified filed) {
+    return new FindingClassified(
+        filed.review(),
+        filed.finding(),
+        filed.themes(),
+        filed.goodPractice(),
+        filed.repeated(),
+        filed.shared(),
+        filed.addressedBy().stream().map(rewordings::latest).distinct().toList());
   }
 
   public Optional<ReviewFinding> finding(String id) {
@@ -90,7 +104,7 @@ public final class LearningJournal {
   /** Returns the themes that were confirmed for a recommendation. */
   public List<String> themesOf(String recommendation) {
     return events(RecommendationClassified.class)
-        .filter(classified -> classified.recommendation().equals(recommendation))
+        .filter(classified -> rewordings.areSame(classified.recommendation(), recommendation))
         .reduce((earlier, later) -> later)
         .map(RecommendationClassified::themes)
         .orElse(List.of());

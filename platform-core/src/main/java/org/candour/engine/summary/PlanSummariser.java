@@ -10,19 +10,20 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Rewordings;
 import org.candour.engine.validation.KnownEntry;
 
 /** Summarises a case's recommendations and actions, with each change on the day it happened. */
 record PlanSummariser(List<KnownEntry> entries) {
 
   List<RecommendationSummary> recommendations(ActionPlan plan, String review) {
-    return plan.recommendations().stream()
+    return plan.latestWordings().stream()
         .filter(each -> each.review().equals(review))
         .map(
             each ->
                 new RecommendationSummary(
                     each.recommendation(),
-                    dayOf(entry -> entry.sequence() == each.sequence()).orElseThrow(),
+                    dayOf(entry -> entry.sequence() == each.firstMade()).orElseThrow(),
                     each.answer()
                         .filter(answer -> each.needsNoAction())
                         .flatMap(answer -> dayOf(entry -> entry.event().equals(answer)))))
@@ -46,13 +47,14 @@ record PlanSummariser(List<KnownEntry> entries) {
                         || entry.event() instanceof ProposalEvent.ProposalAdopted)
             .toList();
     Map<String, ActionSummary> actions = new HashMap<>();
+    Rewordings rewordings = Rewordings.in(ofPlan);
     for (LocalDate day :
         ofPlan.stream().map(entry -> entry.happened().day()).distinct().sorted().toList()) {
       ActionPlan plan =
           ActionPlan.of(ofPlan.stream().filter(e -> !e.happened().day().isAfter(day)).toList());
       for (ActionStatus action : plan.actions()) {
         Optional<ActionSummary> before = Optional.ofNullable(actions.get(action.action()));
-        ActionSummary after = summary(action, day, before);
+        ActionSummary after = summary(action, rewordings, day, before);
         if (before.filter(after::hasValuesOf).isEmpty()) {
           actions.put(action.action(), after);
         }
@@ -71,7 +73,7 @@ record PlanSummariser(List<KnownEntry> entries) {
   }
 
   private ActionSummary summary(
-      ActionStatus action, LocalDate day, Optional<ActionSummary> before) {
+      ActionStatus action, Rewordings rewordings, LocalDate day, Optional<ActionSummary> before) {
     ActionSummary.Status status =
         switch (action.state()) {
           case AGREED -> ActionSummary.Status.NOT_STARTED;
@@ -84,7 +86,7 @@ record PlanSummariser(List<KnownEntry> entries) {
     return new ActionSummary(
         action.action(),
         false,
-        action.recommendation(),
+        action.recommendation().map(rewordings::latest),
         action.agency(),
         Optional.of(action.dates()),
         status,

@@ -76,7 +76,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
 
       return List.of(
           new PlanSummary(
-              Plural.count(plan.recommendations().size(), "recommendation")
+              Plural.count(plan.latestWordings().size(), "recommendation")
                   + " and "
                   + Plural.count(plan.actions().size(), "action"),
               lines(new PlanText(view, review, agreed.ofReview(review), proposals).all()),

@@ -63,7 +63,7 @@ final class CaseEvidenceReader {
     Set<String> linked =
         findings.stream().flatMap(each -> each.addressedBy().stream()).collect(Collectors.toSet());
     List<ReviewEvidence.Recommendation> recommendations =
-        plan.recommendations().stream()
+        plan.latestWordings().stream()
             .filter(made -> made.review().equals(review) || linked.contains(made.recommendation()))
             .map(this::recommendation)
             .toList();

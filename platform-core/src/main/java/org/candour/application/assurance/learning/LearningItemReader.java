@@ -120,7 +120,7 @@ record LearningItemReader(RequestContext request) {
               actions(plan, finding.filed().addressedBy())));
     }
     Set<Long> sequences = visible.stream().map(JournalEntry::sequence).collect(Collectors.toSet());
-    for (ActionPlan.Recommendation made : plan.recommendations()) {
+    for (ActionPlan.Recommendation made : plan.latestWordings()) {
       List<String> id = List.of(made.recommendation());
       if (sequences.contains(made.sequence())) {
         items.add(
@@ -128,7 +128,8 @@ record LearningItemReader(RequestContext request) {
                 made.recommendation(),
                 true,
                 text(Optional.of(made.text())),
-                journal.dayOf(made.sequence()),
+                journal.dayOf(
+                    sequences.contains(made.firstMade()) ? made.firstMade() : made.sequence()),
                 journal.themesOf(made.recommendation()),
                 false,
                 false,

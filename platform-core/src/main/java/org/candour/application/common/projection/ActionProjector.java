@@ -9,6 +9,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.actions.ActionRepository;
 import org.candour.application.common.store.actions.ActionRow;
 import org.candour.domain.journal.ActionEvent;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.FileEvent.FileAttached;
@@ -23,6 +24,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.Rewordings;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.protections.RestrictedContent;
 
@@ -41,8 +43,9 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
     }
     Set<Long> restricted = RestrictedContent.in(caseFile.journal()).redactedSequences();
     Set<PersonId> excluded = AccessRecord.of(caseFile.journal()).excluded().keySet();
+    Rewordings rewordings = Rewordings.in(caseFile.journal().known());
     return assessment.plan().actions().stream()
-        .map(action -> row(caseId, action, restricted, excluded))
+        .map(action -> row(caseId, action, restricted, excluded, rewordings))
         .toList();
   }
 
@@ -52,7 +55,11 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
    * of them.
    */
   private ActionRow row(
-      String caseId, ActionStatus action, Set<Long> restricted, Set<PersonId> excluded) {
+      String caseId,
+      ActionStatus action,
+      Set<Long> restricted,
+      Set<PersonId> excluded,
+      Rewordings rewordings) {
     boolean passedOn =
         action.state().isOpen() && action.person().filter(excluded::contains).isPresent();
     Optional<ReviewStatus> review = assessment.review(action.review());
@@ -65,17 +72,20 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
         action.dates().binding(),
         action.state(),
         review
-            .map(found -> new ActionRow.Source(found.review(), found.version(), entries(action)))
+            .map(
+                found ->
+                    new ActionRow.Source(
+                        found.review(), found.version(), entries(action, rewordings)))
             .filter(source -> !passedOn && Collections.disjoint(source.entries(), restricted)));
   }
 
   /**
    * Returns the entries about an action, its recommendation and its files, with their corrections.
    */
-  private List<Long> entries(ActionStatus action) {
+  private List<Long> entries(ActionStatus action, Rewordings rewordings) {
     Set<Long> sequences = new LinkedHashSet<>();
     for (JournalEntry entry : caseFile.journal()) {
-      if (describes(entry.event(), action)
+      if (describes(entry.event(), action, rewordings)
           || ReviewJournalIndex.targetEntry(entry.event())
               .filter(sequences::contains)
               .isPresent()) {
@@ -85,15 +95,21 @@ public record ActionProjector(CaseFile caseFile, Assessment assessment) {
     return List.copyOf(sequences);
   }
 
-  private static boolean describes(JournalEvent event, ActionStatus action) {
+  private static boolean describes(JournalEvent event, ActionStatus action, Rewordings rewordings) {
     if (event instanceof ActionEvent update) {
       return update.action().equals(action.action());
     }
     if (event instanceof ProposalEvent.ProposalAdopted adopted) {
-      return action.recommendation().equals(Optional.of(adopted.adoptedAs()));
+      return action.recommendation().equals(Optional.of(rewordings.latest(adopted.adoptedAs())));
     }
     if (event instanceof Recommended made) {
-      return action.recommendation().equals(Optional.of(made.recommendation()));
+      return action.recommendation().equals(Optional.of(rewordings.latest(made.recommendation())));
+    }
+    if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
+      return answered.rewordedAs().isPresent()
+          && action
+              .recommendation()
+              .equals(Optional.of(rewordings.latest(answered.recommendation())));
     }
     return event instanceof FileAttached file
         && file.of().equals(Optional.of(new ReviewStepKey(action.review(), action.action())));

@@ -61,6 +61,14 @@ public record FormView(FormData data, List<FieldError> errors, String versionTag
         name, today.filter(day -> !entered).map(day -> data.with(name, day)).orElse(data));
   }
 
+  /** Returns the hint for a date that must be in the future, with an example that is. */
+  public String laterDateHint(Optional<LocalDate> today) {
+    return today
+        .map(day -> day.plusMonths(2))
+        .map(day -> "For example, 14 " + day.getMonthValue() + " " + day.getYear())
+        .orElse("Enter the day, month and year");
+  }
+
   /** Returns the error about when it happened, or about its being a past event at all. */
   public String happenedError() {
     String ofDate = error(CommandOptionFields.HAPPENED.name());

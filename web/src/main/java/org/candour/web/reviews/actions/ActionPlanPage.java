@@ -15,11 +15,14 @@ import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.application.reviews.actions.WholePlan;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.ActionDissemination;
@@ -114,7 +117,9 @@ public record ActionPlanPage(
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
-              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
+              add.isEmpty() || recommendation.rewordedAs().isPresent()
+                  ? ""
+                  : base + "/recommendations/" + ActionView.number(id),
               changeUrl(view, recommendation),
               Stream.ofNullable(earlier.get(id)).toList()));
     }
@@ -165,10 +170,34 @@ public record ActionPlanPage(
           response.map(label -> label + ", needs an action").orElse("Awaiting a response"));
     }
     if (response.isEmpty()) {
-      return new Badge(Badge.Look.REST, "Action planned");
+      return progress(plan.actionsFor(Optional.of(recommendation.recommendation())));
     }
     return new Badge(
         recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE, response.get());
+  }
+
+  /** Says how far a recommendation's actions have come, leaving out any that were abandoned. */
+  private static Badge progress(List<ActionStatus> actions) {
+    List<ActionStatus> kept =
+        actions.stream().filter(action -> action.state() != ActionStatus.State.GIVEN_UP).toList();
+    if (!kept.stream().allMatch(action -> action.state() == ActionStatus.State.ACCEPTED)) {
+      return new Badge(Badge.Look.REST, "Action planned");
+    }
+    boolean checked =
+        kept.stream()
+            .allMatch(
+                action ->
+                    action
+                        .latestCheck()
+                        .filter(
+                            check ->
+                                check.result() != ActionPlanEvent.ImpactChecked.Result.TOO_EARLY)
+                        .isPresent());
+    return new Badge(
+        Badge.Look.DONE,
+        checked
+            ? "Impact checked"
+            : Plural.choose(kept.size(), "Action completed", "Actions completed"));
   }
 
   private static String reason(ActionPlan.Recommendation recommendation) {

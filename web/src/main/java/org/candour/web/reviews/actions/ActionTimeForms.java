@@ -69,7 +69,9 @@ record ActionTimeForms(ActionView view, LocalDate today) {
                 + request.reason().displayText()
                 + "” Action "
                 + view.number()
-                + " is due on "
+                + ", “"
+                + view.action().description().displayText()
+                + "”, is due on "
                 + CaseDates.full(view.action().by(), today)
                 + "."
                 + (passed ? " The date asked for has passed." : ""),
@@ -98,7 +100,7 @@ record ActionTimeForms(ActionView view, LocalDate today) {
         action.agency(),
         view.assignee(),
         OTHER_DATE.find(data).orElse(request.until()),
-        REASON.find(data).orElse("The owner asked for more time."));
+        REASON.find(data).orElse(""));
   }
 
   String actionUrl() {

@@ -60,9 +60,9 @@ record RecommendationForm(ProposalsView proposed, FormFrame frame, Optional<Stri
         .map(
             step ->
                 supersedes
-                    ? "This recommendation has been adopted. Your new words will supersede it at "
+                    ? "This recommendation has been adopted. Your new words will replace it at "
                         + step
-                        + "."
+                        + ", and keep its actions and response. If you mean something different, add a new recommendation instead."
                     : "It stays a proposal, which you can change, until " + step + ".")
         .orElse("No step is left to agree it. The business unit must adopt it or remove it.");
   }

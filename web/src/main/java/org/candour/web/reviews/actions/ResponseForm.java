@@ -64,7 +64,7 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
 
   private List<Option> replacements() {
     List<Option> options = new ArrayList<>();
-    for (ActionPlan.Recommendation other : view.assessment().plan().recommendations()) {
+    for (ActionPlan.Recommendation other : view.assessment().plan().latestWordings()) {
       if (!other.equals(recommendation)) {
         String id = other.recommendation();
         options.add(new Option(id, "Recommendation " + ActionView.number(id)));

@@ -40,9 +40,11 @@ import org.candour.domain.body.Agency;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -52,6 +54,7 @@ import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.form.FormView;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +76,7 @@ class ActionPagesTest {
         .findFirst();
   }
 
-  private static CaseView planned(boolean done) {
+  private static CaseView planned(boolean done, JournalEvent... later) {
     CasePageFixture scenes = scenes();
     scenes.with(
         new Recommended(
@@ -101,6 +104,7 @@ class ActionPagesTest {
               ActionReported.Progress.DONE,
               Map.of(ActionReported.TEXT, new Value.Text("14 calls in May."))));
     }
+    scenes.with(later);
     return scenes.view();
   }
 
@@ -272,11 +276,14 @@ class ActionPagesTest {
             Optional.empty());
 
     assertThat(TestPageRenderer.html(forms.answer(view, request).show()))
-        .contains("Our &lt;trainer&gt; is away.", "Agree to Monday 6 April");
+        .contains("Our &lt;trainer&gt; is away.", "Agree to Monday 6 April", "ring &lt;them&gt;.");
     assertThat(forms.answerCommand(FormData.empty().with("answer", "agree"), request))
         .isInstanceOfSatisfying(
             ActionCommand.ChangeAction.class,
-            change -> assertThat(change.dueOn()).isEqualTo(request.until()));
+            change -> {
+              assertThat(change.dueOn()).isEqualTo(request.until());
+              assertThat(change.reason()).isEmpty();
+            });
     assertThat(forms.answerCommand(FormData.empty().with("answer", "decline"), request))
         .isInstanceOf(ActionCommand.DeclineActionTime.class);
   }
@@ -467,5 +474,38 @@ class ActionPagesTest {
     assertEquals("=1+1 & ring <them>.", cells.get(4).text());
     assertEquals("2026-03-30", cells.get(6).isoDate());
     assertEquals("14 calls in May.", cells.get(9).text());
+  }
+
+  private static String planTab(CaseView view) {
+    return rendered(
+        "actions/plan.vm",
+        ActionPlanPage.of(view, List.of(), Optional.empty(), Optional.empty(), TODAY));
+  }
+
+  @Test
+  void say_how_far_the_actions_of_a_recommendation_have_come() {
+    JournalEvent signedOff = new ActionPlanEvent.ActionAnswered("action-1", true, Map.of());
+    JournalEvent checked =
+        new ActionPlanEvent.ImpactChecked(
+            "action-1",
+            ActionPlanEvent.ImpactChecked.Result.IMPROVED,
+            Optional.empty(),
+            Map.of(ActionPlanEvent.ImpactChecked.EVIDENCE, new Value.Text("Ten were read.")));
+
+    assertThat(planTab(planned(true, signedOff)))
+        .contains("Action completed<")
+        .doesNotContain("Action planned");
+    assertThat(planTab(planned(true, signedOff, checked))).contains("Impact checked<");
+  }
+
+  @Test
+  void give_an_example_of_a_due_date_that_has_not_passed() {
+    assertThat(FormView.empty().laterDateHint(Optional.of(LocalDate.of(2031, 11, 30))))
+        .isEqualTo("For example, 14 1 2032");
+    assertThat(
+            TestPageRenderer.html(
+                AddActionsForm.flow(planned(false), List::of, FormData.empty()).show()))
+        .contains("Due date")
+        .doesNotContain("14 1 2026");
   }
 }
