@@ -69,6 +69,7 @@
     <fastexcel.version>0.20.2</fastexcel.version>
     <poi.version>6.0.0</poi.version>
     <lucene.version>9.12.3</lucene.version>
+    <commons-collections.version>4.6.0</commons-collections.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-codec.version>1.23.0</commons-codec.version>
@@ -427,6 +428,12 @@
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
         <version>${httpclient.version}</version>
+      </dependency>
+      <!-- Compares a report with its PDF copy. POI uses it too -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-collections4</artifactId>
+        <version>${commons-collections.version}</version>
       </dependency>
       <!-- POI and Commons CSV ask for different versions of these -->
       <dependency>

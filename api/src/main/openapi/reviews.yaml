@@ -1060,7 +1060,22 @@ components:
         stage: { description: "How far the next edition has come." }
         ruledOut: { description: "Whether the policy or a decision rules publication out." }
         obstacles: { description: "Hidden content that stops a file from being published, where it is and how to remove it. Absent if there is none." }
+        holds: { description: "Why publishing the draft would need `why`. Absent if there is no such reason. The list is complete once the draft is confirmed." }
         awaiting: { description: "The person who has to act next." }
+    CopyCheck:
+      x-record: org.candour.application.reviews.publication.CopyCheck
+      description: How the visible words of a PDF copy compare with the signed-off version. Publishing needs `why` if they differ or could not be compared.
+      properties:
+        total: { description: "The number of differences. Only the first 100 are listed." }
+        notCompared: { description: "Why the two could not be compared." }
+    CopyDifference:
+      x-record: org.candour.document.read.compare.WordComparison$Difference
+      description: One place where the words differ. Long passages are cut short.
+      properties:
+        page: { description: "The page of the PDF. Absent for a header, footer or note that the PDF lacks." }
+        after: { description: "The words that come just before it." }
+        original: { description: "The words that only the signed-off version has there." }
+        copy: { description: "The words that only the PDF has there." }
     ReleaseRequirement:
       x-record: org.candour.api.reviews.publication.PublicationResponse$ChecklistResponse
       description: One thing that the policy requires before publication.
@@ -1214,7 +1229,7 @@ components:
             appointment: { type: string, maxLength: 200 }
             reason: { type: string, maxLength: 20000 }
     RecordCost:
-      description: Records an amount. All but a budget need a description. An invoice can name the commitment that it draws on.
+      description: Records an amount. All but a budget need a description. An invoice can name the commitment that it draws on, and a credit the one that it reduces.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

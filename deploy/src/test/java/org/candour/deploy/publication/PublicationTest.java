@@ -304,7 +304,7 @@ class PublicationTest {
 
   @Test
   void a_pdf_copy_is_published_as_the_report_beside_labelled_files() throws Exception {
-    review.signedOff("Child A was seven.", "whole");
+    review.signedOff("This paper is invented, and says nothing about anyone.", "whole");
     long copy = review.attachPdf();
     long summary = attachText("Three lessons");
     long statement = attachText("We are sorry");

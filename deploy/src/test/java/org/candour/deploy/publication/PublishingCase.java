@@ -45,6 +45,7 @@ import org.candour.domain.body.appointment.Holding;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.rule.Sentence;
@@ -314,6 +315,20 @@ public final class PublishingCase extends TestNode {
     return execute(
         "mo",
         new PublicationCommand.PublishRelease(REVIEW, STEP, draft(), hosted, address, Map.of()));
+  }
+
+  /** Publishes on the public page, with a reason for departing from the procedure. */
+  public Outcome<PublicationView> publish(String why) {
+    return publications.execute(
+        user("mo"),
+        reference,
+        new PublicationCommand.PublishRelease(REVIEW, STEP, draft(), true, "", Map.of()),
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            Optional.of(why),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   public Outcome<PublicationView> withdraw(boolean urgent) {

@@ -27,6 +27,9 @@ record PublicationWork(Visit visit) {
     String review = visit.task().review();
     String step = visit.task().step();
     long draft = release.status().draft().map(ReleaseDraft::number).orElse(0L);
+    if (!release.problems().isEmpty()) {
+      return prepare(release);
+    }
     return switch (release.status().stage()) {
       case NO_DRAFT, PREPARED, CHANGES_REQUESTED -> prepare(release);
       case AWAITING_CONFIRMATION -> {

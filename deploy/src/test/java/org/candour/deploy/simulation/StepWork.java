@@ -13,6 +13,7 @@ import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.Assessment;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.tasks.AmendmentTask;
 import org.candour.engine.tasks.MissingFacts;
 
 /** Completes a duty, decision or endorsement, on its form or on the page that replaces the form. */
@@ -40,6 +42,12 @@ record StepWork(Visit visit) {
   }
 
   private Optional<String> onOwnPage(Step.Obligation duty) {
+    Optional<ReviewDocument> toAmend =
+        AmendmentTask.reportOf(visit.task(), visit.view().assessment(), visit.view().history());
+    if (toAmend.isPresent()) {
+      new DocumentWork(visit).upload(toAmend.map(ReviewDocument::id), Optional.empty());
+      return Optional.of("report amended");
+    }
     if (duty.opens().isPresent()) {
       visit.execute(opening(duty).replacing(Set.of()));
       return Optional.of("review opened");

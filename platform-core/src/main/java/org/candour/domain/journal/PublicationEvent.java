@@ -21,6 +21,8 @@ public sealed interface PublicationEvent extends JournalEvent {
   String OTHER_NAMES = "names-to-search-for";
   String MATCH_REASON = "match-reason";
   String COPIED_VERSION = "copied-version";
+  String COPY_DIFFERS = "copy-differs";
+  String COPY_NOT_COMPARED = "copy-not-compared";
   String ADDRESS = "web-address";
   String REASON = "reason";
 

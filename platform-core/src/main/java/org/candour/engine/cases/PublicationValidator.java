@@ -18,8 +18,6 @@ import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepItems;
-import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -245,7 +243,12 @@ record PublicationValidator(
     var checklist =
         new PublicationChecklist(target.review(), target.step(), context.happened().day());
     if (target.status().editions().isEmpty() && !context.reported()) {
-      requireFamilyPrepared(checklist);
+      result.addViolation(checklist.familyUnprepared(caseFile));
+    }
+    if (event.answers().containsKey(PublicationEvent.COPY_DIFFERS)) {
+      validateHold(checklist.copyHold(true));
+    } else if (event.answers().containsKey(PublicationEvent.COPY_NOT_COMPARED)) {
+      validateHold(checklist.copyHold(false));
     }
     checklist.jointSignOffs(context.assessment()).forEach(this::validateHold);
     checklist.holds(caseFile, context.assessment().facts()).forEach(this::validateHold);
@@ -257,22 +260,6 @@ record PublicationValidator(
       result.addViolation(Reason.of(hold.rule(), hold.detail()).withRemedy(hold.name() + "."));
     } else {
       result.note(Optional.empty(), hold.detail());
-    }
-  }
-
-  /**
-   * A family must not learn of a report from the news, so going ahead without them takes a reason.
-   */
-  private void requireFamilyPrepared(PublicationChecklist checklist) {
-    if (caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
-      return;
-    }
-    for (Step owed : checklist.familyContactOwed()) {
-      result.addViolation(
-          Reason.of(
-                  owed.rule().at(Enforcement.REFUSE_UNLESS_REASON),
-                  "“" + owed.name() + "” has not been recorded for every family member.")
-              .withRemedy("Record it on the family contact page."));
     }
   }
 

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.StepLabels;
 import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
@@ -127,6 +128,13 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
                     .isEmpty());
   }
 
+  /** Returns the outside body's reply that asked for those changes. */
+  public Optional<StepStatus> requestToAmend(List<JournalEntry> journal) {
+    return awaitingAmendment(approvalsOnceAmended(), ReviewDocuments.of(review, journal)).stream()
+        .findFirst()
+        .flatMap(approval -> review.step(approval.reply().id()));
+  }
+
   private List<OutsideApproval> awaitingAmendment(
       List<OutsideApproval> approvals, ReviewDocuments documents) {
     return approvals.stream()
@@ -227,6 +235,37 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
             || (comesFirst(other) && !other.isDone() && other.state() != StepStatus.State.WAITS)
             || (other.step().labels().stage().isPresent()
                 && other.step().labels().stage().equals(step.step().labels().stage())));
+  }
+
+  /**
+   * Returns what stops a first edition until the family is prepared. They must not learn of a
+   * report from the news, so going ahead without them takes a reason.
+   */
+  public List<Reason> familyUnprepared(CaseFile caseFile) {
+    if (caseFile.contacts().in(StepItems.ForEach.FAMILY_MEMBER).isEmpty()) {
+      return List.of();
+    }
+    return familyContactOwed().stream()
+        .map(
+            owed ->
+                Reason.of(
+                        owed.rule().at(Enforcement.REFUSE_UNLESS_REASON),
+                        "“" + owed.name() + "” has not been recorded for every family member.")
+                    .withRemedy("Record it on the family contact page."))
+        .toList();
+  }
+
+  /** Returns the hold on a copy whose words are not known to be those that were signed off. */
+  public Item copyHold(boolean differs) {
+    return hold(
+        "Attach a PDF of the signed-off version, or say why this one can be published",
+        copyProblem(differs));
+  }
+
+  public static String copyProblem(boolean differs) {
+    return differs
+        ? "The words of the PDF copy differ from those that were signed off."
+        : "The PDF copy could not be compared with the version that was signed off.";
   }
 
   /** Returns the contact with the family about the finished report that is still owed. */

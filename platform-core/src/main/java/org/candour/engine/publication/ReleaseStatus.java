@@ -12,6 +12,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.ReviewStatus;
 
 /**
  * The state of what one step publishes.
@@ -154,6 +155,19 @@ public record ReleaseStatus(
   /** Returns the id in its public address, once it has been published. */
   public Optional<String> id() {
     return latest().map(edition -> edition.event().release());
+  }
+
+  /**
+   * Whether the draft's files can no longer be published, as when a later version is signed off.
+   */
+  public boolean isOutdated(ReviewStatus review, List<JournalEntry> journal) {
+    return draft.isPresent()
+        && review
+            .step(key.step())
+            .flatMap(step -> PublicationRules.of(step.step()))
+            .map(rules -> ReleasableFiles.of(review, key.step(), rules, journal))
+            .filter(files -> !files.problemsWith(draft.get().event()).isEmpty())
+            .isPresent();
   }
 
   /** Returns who has to act next: the second person, or the one who asked them. */

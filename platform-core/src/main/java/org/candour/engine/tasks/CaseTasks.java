@@ -103,6 +103,8 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
       PlanTasks.recommendations(caseFile, assessment, review)
           .ifPresent(task -> byCode.put(task.code(), task));
       ReviewerTask.of(caseFile, review).ifPresent(task -> byCode.put(task.code(), task));
+      AmendmentTask.of(caseFile, assessment, review)
+          .ifPresent(task -> byCode.putIfAbsent(task.code(), task));
       DelayTask.of(review).ifPresent(task -> byCode.put(task.code(), task));
       stepTasks.packs().forEach(task -> byCode.put(task.code(), task));
     }

@@ -8,6 +8,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewRoles;
@@ -18,6 +19,7 @@ import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.documents.ReviewDocuments.LaterVersion;
 import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportStatus;
@@ -145,6 +147,28 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
     if (release.assignee().isEmpty()) {
       return Optional.empty();
     }
+    return assessment
+        .step(release.key().review(), release.key().step())
+        .filter(
+            step ->
+                step.state() != StepStatus.State.NOT_ASKED
+                    && step.state() != StepStatus.State.WAITS)
+        .flatMap(
+            step ->
+                release(release, assessment.review(release.key().review()).orElseThrow(), step));
+  }
+
+  private Optional<RequestedTask> release(
+      ReleaseStatus release, ReviewStatus review, StepStatus step) {
+    JournalEntry submission = release.submission().orElseThrow();
+    if (new PublicationChecklist(review, step, LondonTime.dayOf(assessment.about()))
+        .requestToAmend(caseFile.journal())
+        .flatMap(StepStatus::sequence)
+        .filter(asked -> asked > submission.sequence())
+        .isPresent()) {
+      return Optional.empty(); // the step's own task asks for the amendment
+    }
+    boolean outdated = release.isOutdated(review, caseFile.journal());
     String name =
         switch (release.stage()) {
           case CONFIRMED -> "Release the confirmed publication";
@@ -152,27 +176,20 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
           default -> "Check and confirm the publication";
         };
     TaskOwner owner =
-        TaskOwner.of(
-            release.assignee().orElseThrow(),
-            release.response().isEmpty() ? "the second checker" : "the publisher");
-    return assessment
-        .step(release.key().review(), release.key().step())
-        .filter(
-            step ->
-                step.state() != StepStatus.State.NOT_ASKED
-                    && step.state() != StepStatus.State.WAITS)
-        .map(
-            step ->
-                RequestedTask.of(
-                        release.response().or(release::submission).orElseThrow(),
-                        release.key(),
-                        Task.Kind.RELEASE,
-                        owner,
-                        name,
-                        TaskFactory.due(step.due()))
-                    .notBefore(
-                        TaskFactory.opens(step)
-                            .filter(day -> release.stage() == ReleaseStatus.Stage.CONFIRMED)));
+        outdated || release.response().isPresent()
+            ? TaskOwner.of(submission.metadata().by().person(), "the publisher")
+            : TaskOwner.of(release.assignee().orElseThrow(), "the second checker");
+    return Optional.of(
+        RequestedTask.of(
+                release.response().orElse(submission),
+                release.key(),
+                Task.Kind.RELEASE,
+                owner,
+                outdated ? "Prepare the publication again" : name,
+                TaskFactory.due(step.due()))
+            .notBefore(
+                TaskFactory.opens(step)
+                    .filter(day -> !outdated && release.stage() == ReleaseStatus.Stage.CONFIRMED)));
   }
 
   private List<RequestedTask> writtenRequests(ReviewStatus review) {

@@ -94,6 +94,7 @@ public final class FrameworkNames {
       case ReturnEvent.ColleagueProposed.TELEPHONE -> "Colleague’s telephone number";
       case ActionPlanEvent.Recommended.TEXT -> "Recommendation";
       case ActionPlanEvent.Recommended.HOW -> "How practice should change";
+      case ActionPlanEvent.RecommendationAnswered.REWORDED -> "The new words keep its actions";
       case ActionPlanEvent.Recommended.FROM_REPORT -> "From the signed-off report";
       case ActionPlanEvent.ActionAgreed.TYPE -> "Type of action";
       case ActionPlanEvent.ActionAgreed.IMPORTED -> "From an imported plan";
@@ -146,6 +147,8 @@ public final class FrameworkNames {
       case PublicationEvent.REVIEWER -> "Reviewer’s name";
       case PublicationEvent.OTHER_NAMES -> "Other names to search for";
       case PublicationEvent.EDITION_NOTE -> "What has changed";
+      case PublicationEvent.COPY_DIFFERS -> "The PDF copy has different words";
+      case PublicationEvent.COPY_NOT_COMPARED -> "The PDF copy could not be compared";
       case PublicationEvent.MATCH_REASON -> "Why the details found can be published";
       case PublicationEvent.COPIED_VERSION -> "Version that was copied";
       case PublicationEvent.ADDRESS -> "Web address";

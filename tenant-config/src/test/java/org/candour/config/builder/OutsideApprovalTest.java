@@ -490,4 +490,20 @@ class OutsideApprovalTest {
         .map(changed -> changed.sending().doneName())
         .containsExactly("Report sent to Probation Inspectorate");
   }
+
+  @ParameterizedTest
+  @MethodSource("withDeathReviews")
+  void asks_the_reviewer_to_amend_the_report_until_a_new_version_is_attached(String policy) {
+    Sent sent = Sent.under(policy);
+    Sent approved = new Sent(sent.framework, sent.type, sent.played.copy());
+    approved.take(REPLY, "publish");
+    assertThat(approved.tasksAt("draft-report")).isEmpty();
+
+    sent.take(REPLY, "amend");
+    assertThat(sent.tasksAt("draft-report"))
+        .containsExactly("Amend the report, as “Home Office's reply” asks");
+
+    sent.attach(REPORT);
+    assertThat(sent.tasksAt("draft-report")).isEmpty();
+  }
 }

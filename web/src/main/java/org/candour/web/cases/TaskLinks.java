@@ -14,6 +14,7 @@ import org.candour.domain.pathway.StepItems;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.tasks.AmendmentTask;
 import org.candour.engine.tasks.FactCheckTasks;
 import org.candour.engine.tasks.MissingFacts;
 import org.candour.engine.tasks.PackTask;
@@ -120,7 +121,8 @@ public record TaskLinks(CaseView view) {
                 view.assessment().review(task.review()).orElseThrow(),
                 status,
                 LondonTime.dayOf(view.assessment().about()))
-            .reportToAmend(view.history());
+            .reportToAmend(view.history())
+            .or(() -> AmendmentTask.reportOf(task, view.assessment(), view.history()));
     if (toAmend.isPresent()) {
       return ReviewUrls.document(base, task.review(), toAmend.get().id());
     }

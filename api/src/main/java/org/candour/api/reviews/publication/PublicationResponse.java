@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.reviews.publication.CopyCheck;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseSearch;
 import org.candour.application.reviews.publication.ReleaseView;
@@ -37,6 +38,8 @@ public record PublicationResponse(
       Optional<List<ReleaseSearch.Part>> search,
       Optional<List<CaseIdentifiers.Sought>> searchedFor,
       Optional<List<String>> obstacles,
+      Optional<CopyCheck> copyCheck,
+      Optional<List<String>> holds,
       List<CheckerResponse> checkers,
       Optional<String> awaiting,
       Optional<PublicReleaseResponse> published,
@@ -87,6 +90,8 @@ public record PublicationResponse(
           release.search().map(ReleaseSearch::parts),
           release.search().map(ReleaseSearch::searchedFor),
           release.search().map(ReleaseSearch::obstacles).filter(found -> !found.isEmpty()),
+          release.search().flatMap(ReleaseSearch::copy),
+          Optional.of(release.holds()).filter(holds -> !holds.isEmpty()),
           release.checkers().stream()
               .map(
                   person ->

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
@@ -27,10 +28,12 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.PublishedFileKind;
+import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CasePageFactory;
+import org.candour.web.cases.files.FilesPage;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.CheckboxOptions;
@@ -450,5 +453,128 @@ class PublicationPagesTest {
         .uploads()
         .get(0)
         .warning();
+  }
+
+  private void prepareCopyOf(String report) {
+    review.signedOff(report, "whole");
+    long copy = review.attachPdf();
+    done(review.prepare("Child A", Map.of(copy, PublishedFileKind.COPY), copy));
+  }
+
+  private void confirmAndWait() {
+    done(review.confirm("sam"));
+    review.waitDays(7);
+    done(review.publicPage.turn(review.user("mo"), true));
+  }
+
+  @Test
+  void both_checkers_see_how_a_copy_differs_and_publishing_it_takes_a_reason() {
+    prepareCopyOf("This paper is <true>, and says nothing about anyone.");
+    String[] difference = {"differs from version 1", "<mark>true</mark>", "<mark>invented</mark>"};
+    assertThat(tab("mo")).contains(difference);
+    done(review.submit("sam", ""));
+    assertThat(tab("sam")).contains(difference);
+    confirmAndWait();
+
+    assertThat(tab("mo"))
+        .contains("You must give a reason to publish", "You can continue if you give a reason");
+    assertThat(PublishingCase.refusal(review.publish(true, ""))).contains("PDF copy");
+    done(review.publish("The cover differs."));
+
+    assertThat(review.release().status().live().orElseThrow().entry().verdict().marks())
+        .asString()
+        .contains("OVERRIDDEN", "PDF copy");
+    done(review.withdraw(true));
+    assertThat(review.publicPage.site(review.partnership).orElseThrow().releases()).isEmpty();
+  }
+
+  @Test
+  void a_true_copy_is_published_without_a_reason() {
+    prepareCopyOf("This paper is invented,\nand says nothing about anyone.");
+    done(review.submit("sam", ""));
+    assertThat(tab("sam")).contains("has the same words as version 1");
+    confirmAndWait();
+
+    assertThat(tab("mo")).doesNotContain("You can continue if you give a reason");
+    done(review.publish(true, ""));
+  }
+
+  @Test
+  void a_copy_that_cannot_be_compared_says_so_and_takes_a_reason() {
+    prepareCopyOf("...");
+    done(review.submit("sam", ""));
+    assertThat(tab("sam")).contains("could not be compared with version 1");
+    confirmAndWait();
+
+    assertThat(PublishingCase.refusal(review.publish(true, ""))).contains("could not be compared");
+  }
+
+  @Test
+  void the_reason_for_publishing_a_changed_report_is_asked_for_before_any_refusal() {
+    review.signedOff("Child A was seven.", "whole");
+    long changed = review.attachReport("Child A was six.");
+    review.signOff("whole");
+    done(review.prepare("Child A", changed));
+    done(review.submit("sam", ""));
+    confirmAndWait();
+
+    assertThat(tab("mo"))
+        .containsSubsequence(
+            "You must give a reason to publish",
+            "The report has changed since",
+            "You can continue if you give a reason");
+  }
+
+  private List<String> tasks(String person) {
+    return review
+        .casework
+        .home()
+        .inCase(review.user(person), review.reference)
+        .orElseThrow()
+        .rows()
+        .stream()
+        .map(row -> row.listed().name())
+        .toList();
+  }
+
+  @Test
+  void no_one_is_asked_to_confirm_a_version_that_has_been_replaced() {
+    String confirm = "Check and confirm the publication";
+    done(review.prepare("Child A", review.signedOff("Child A was seven.", "whole")));
+    done(review.submit("sam", ""));
+    review.attachReport("Child A was six.");
+    assertThat(tasks("sam")).contains(confirm);
+
+    review.signOff("whole");
+    review.waitDays(7);
+
+    assertThat(tasks("sam")).doesNotContain(confirm);
+    assertThat(tasks("mo")).contains("Prepare the publication again");
+    assertThat(tab("mo")).doesNotContain("Waiting for a second person");
+  }
+
+  @Test
+  void a_bulletins_task_opens_a_page_with_one_button() {
+    PublishingCase both =
+        new PublishingCase(
+            installation,
+            "",
+            policy ->
+                policy
+                    + "      brief: { duty: Bulletin sent, who: manager, after: [sign], rule: NS-G-01, publishes: { as: bulletin, to: every agency } }\n");
+    both.signedOff("Child A", "whole");
+
+    String html =
+        render(
+            "publication.vm",
+            PublicationPage.of(
+                both.view("mo"),
+                Optional.of(new ReviewStepKey(REVIEW, "brief")),
+                FormView.empty()));
+
+    assertThat(html)
+        .containsOnlyOnce(
+            "role=\"button\" draggable=\"false\" data-module=\"govuk-button\" href=\"/p/")
+        .contains("Prepare the bulletin</a>", "Continue with this publication");
   }
 }

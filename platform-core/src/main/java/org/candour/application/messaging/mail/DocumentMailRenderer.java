@@ -7,6 +7,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.FactCheckTasks;
@@ -78,12 +79,17 @@ record DocumentMailRenderer(String reference, LoadedCase loaded) {
   }
 
   private MailItem release(Task task) {
+    ReleaseStatus release =
+        ReleaseStatus.of(task.review(), task.step(), loaded.caseFile().journal());
+    ReviewStatus review = loaded.assessment().review(task.review()).orElseThrow();
     String state =
-        switch (ReleaseStatus.of(task.review(), task.step(), loaded.caseFile().journal()).stage()) {
-          case CONFIRMED -> " has been confirmed by a second person.";
-          case CHANGES_REQUESTED -> " has been returned to you for changes.";
-          default -> " needs a second person to check it before it is released.";
-        };
+        release.isOutdated(review, loaded.caseFile().journal())
+            ? " has files that can no longer be published."
+            : switch (release.stage()) {
+              case CONFIRMED -> " has been confirmed by a second person.";
+              case CHANGES_REQUESTED -> " has been returned to you for changes.";
+              default -> " needs a second person to check it before it is released.";
+            };
     return item(
         task.name(),
         "The publication for case " + reference + state,

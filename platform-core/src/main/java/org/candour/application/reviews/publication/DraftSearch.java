@@ -3,7 +3,9 @@ package org.candour.application.reviews.publication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.RollbackException;
 import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.disclosure.RestrictedTextRefusal;
@@ -43,8 +45,15 @@ record DraftSearch(
 
   ReleaseView searched(ReleaseView release) {
     return isFor(request.person(), release)
-        ? release.withSearch(search(release, request.person()))
+        ? release.withSearch(
+            search(release, request.person()).withCopy(release.copy().map(this::compared)))
         : release;
+  }
+
+  private CopyCheck compared(FileView copy) {
+    return Optional.ofNullable(texts.get(copy.id()))
+        .flatMap(CheckedFile::asCopy)
+        .orElseGet(() -> CopyCheck.notCompared("The PDF has only just been added."));
   }
 
   /** Rolls back if the draft has a match that its sender did not see and give a reason for. */

@@ -5,12 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.StoredFileService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.CommandOptions;
@@ -27,6 +28,7 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.MatterFollowUp;
+import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PublicationRules;
@@ -83,16 +85,39 @@ public class PublicationService {
   }
 
   private Map<String, CheckedFile> readDrafts(TenantUser user, Optional<PublicationView> view) {
-    return view.stream()
-        .flatMap(found -> found.releases().stream())
-        .filter(release -> DraftSearch.isFor(user.person(), release))
-        .flatMap(release -> release.draftFiles().stream())
-        .map(ReleaseView.OfferedFile::asPublic)
-        .collect(
-            Collectors.toMap(
-                ReleaseRow.PublicFile::id,
-                file -> CheckedFile.read(files, user.partnership(), file),
-                (first, again) -> first));
+    Map<String, CheckedFile> read = new HashMap<>();
+    for (ReleaseView release : view.map(PublicationView::releases).orElse(List.of())) {
+      if (!DraftSearch.isFor(user.person(), release)) {
+        continue;
+      }
+      for (ReleaseView.OfferedFile offered : release.draftFiles()) {
+        read.computeIfAbsent(
+            offered.file().id(),
+            id -> CheckedFile.read(files, user.partnership(), offered.asPublic()));
+      }
+      release
+          .copy()
+          .ifPresent(
+              copy ->
+                  read.computeIfPresent(
+                      copy.id(),
+                      (id, file) -> file.comparedAs(compare(user.partnership(), release, copy))));
+    }
+    return read;
+  }
+
+  private CopyCheck compare(PartnershipId partnership, ReleaseView release, FileView copy) {
+    return release
+        .original()
+        .filter(original -> original.state() == FileView.State.OPENS)
+        .map(
+            original ->
+                CopyCheck.of(
+                    new UploadReader(partnership.value()),
+                    files.content(partnership, original.id(), original.file().length()),
+                    original.file().type(),
+                    files.content(partnership, copy.id(), copy.file().length())))
+        .orElseGet(() -> CopyCheck.notCompared("You cannot open the signed-off version."));
   }
 
   /** Returns the service for the public part of one meeting. */

@@ -139,7 +139,14 @@ final class PublicationViewBuilder {
                 status.draft().flatMap(draft -> draft.event().answer())),
         offered,
         draftFiles,
+        status
+            .draft()
+            .flatMap(draft -> releasable.original(draft.event().answer()))
+            .map(version -> files.get(version.sequence())),
         status.draft().map(draft -> problems(draft, releasable, draftFiles)).orElse(List.of()),
+        manages && status.stage() == ReleaseStatus.Stage.CONFIRMED
+            ? holds(review, step, status)
+            : List.of(),
         Optional.empty(),
         status
             .draft()
@@ -150,6 +157,17 @@ final class PublicationViewBuilder {
             rules, status.firstPublished().orElse(authority.day()), request.data().calendar()),
         manages,
         owns);
+  }
+
+  private List<String> holds(ReviewStatus review, StepStatus step, ReleaseStatus status) {
+    PublicationChecklist checklist = new PublicationChecklist(review, step, authority.day());
+    List<Reason> family =
+        status.editions().isEmpty() ? checklist.familyUnprepared(opened.caseFile()) : List.of();
+    return Stream.concat(
+            checklist.holds(opened.caseFile(), opened.assessment().facts()).stream()
+                .map(hold -> hold.detail() + " " + hold.name() + "."),
+            family.stream().map(Reason::message))
+        .toList();
   }
 
   private List<ReleaseView.OfferedFile> offered(Step.Obligation duty, ReleasableFiles releasable) {

@@ -146,6 +146,16 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
               .withRemedy(
                   "Ask the business unit to turn it on, or publish on another website and enter the address."));
     }
+    Map<String, Value> recorded = texts(Map.of(PublicationEvent.ADDRESS, command.address()));
+    search()
+        .copy()
+        .filter(check -> !check.matches())
+        .map(
+            check ->
+                check.total() > 0
+                    ? PublicationEvent.COPY_DIFFERS
+                    : PublicationEvent.COPY_NOT_COMPARED)
+        .ifPresent(key -> recorded.put(key, new Value.YesNo(true)));
     JournalEvent published =
         new PublicationEvent.ReleasePublished(
             command.review(),
@@ -153,7 +163,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
             command.draft(),
             release.status().id().orElseGet(() -> Ids.next(context.now())),
             command.hosted(),
-            texts(Map.of(PublicationEvent.ADDRESS, command.address())));
+            recorded);
     List<JournalEvent> events = new ArrayList<>(List.of(published));
     if (release.rules().toEveryAgency()) {
       events.add(new LearningEvent.BulletinSent(command.review(), command.step(), everyAgency()));

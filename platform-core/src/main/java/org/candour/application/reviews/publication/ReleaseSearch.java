@@ -23,12 +23,14 @@ import org.candour.domain.rule.Reason;
  * @param closed whether it also matches a case that is closed to the person, who must not be shown
  *     this
  * @param obstacles what its files hide, each with its remedy
+ * @param copy how its PDF copy compares with the signed-off version, if it has one
  */
 public record ReleaseSearch(
     List<Part> parts,
     List<CaseIdentifiers.Sought> searchedFor,
     boolean closed,
-    List<String> obstacles) {
+    List<String> obstacles,
+    Optional<CopyCheck> copy) {
   static final String PAGE = "Text of the public page";
 
   /** The most matches that are listed for one file. All are counted. */
@@ -97,7 +99,11 @@ public record ReleaseSearch(
           .obstacles()
           .forEach(what -> obstacles.add("“" + source.name() + "” cannot be published. " + what));
     }
-    return new ReleaseSearch(parts, listed, closed, obstacles);
+    return new ReleaseSearch(parts, listed, closed, obstacles, Optional.empty());
+  }
+
+  ReleaseSearch withCopy(Optional<CopyCheck> check) {
+    return new ReleaseSearch(parts, searchedFor, closed, obstacles, check);
   }
 
   public int matches() {

@@ -28,7 +28,9 @@ import org.candour.engine.publication.ReleaseStatus;
  * @param published the public copy, once there is one
  * @param offered the files that may be published under any of the step's answers
  * @param draftFiles the draft's files, as far as the reader may open them
+ * @param original the version that the draft must publish or copy, if the reader may see it
  * @param problems why the draft cannot go ahead as it is
+ * @param holds why publishing it would take a reason
  * @param search the result for the draft, if the reader prepares or confirms it
  * @param checkers who can be asked to confirm the draft
  * @param earliestRemoval when it may be taken down; before publication, if it were published today
@@ -44,7 +46,9 @@ public record ReleaseView(
     List<PublicationChecklist.Item> checklist,
     List<OfferedFile> offered,
     List<OfferedFile> draftFiles,
+    Optional<FileView> original,
     List<Reason> problems,
+    List<String> holds,
     Optional<ReleaseSearch> search,
     List<PersonId> checkers,
     Optional<LocalDate> earliestRemoval,
@@ -73,6 +77,15 @@ public record ReleaseView(
     public String extension() {
       return file.name().substring(file.name().lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Returns the file that the draft declares to be a copy of the signed-off version. */
+  Optional<FileView> copy() {
+    List<Long> copies = status.draft().map(draft -> draft.event().copies()).orElse(List.of());
+    return draftFiles.stream()
+        .map(OfferedFile::file)
+        .filter(file -> copies.contains(file.sequence()))
+        .findFirst();
   }
 
   /** Whether the policy or a decision rules publication out. */
@@ -162,7 +175,16 @@ public record ReleaseView(
         checklist,
         offered,
         draftFiles,
+        original,
         problems,
+        Stream.concat(
+                holds.stream(),
+                result
+                    .copy()
+                    .filter(check -> !check.matches())
+                    .map(check -> PublicationChecklist.copyProblem(check.total() > 0))
+                    .stream())
+            .toList(),
         Optional.of(result),
         checkers,
         earliestRemoval,

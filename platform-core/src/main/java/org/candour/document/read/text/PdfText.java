@@ -18,30 +18,40 @@ public final class PdfText extends PDFTextStripper {
   private final BitSet hidden;
   private int glyph;
 
-  private PdfText(BitSet hidden, int page) {
+  private PdfText(BitSet hidden, int page, boolean byPosition) {
     this.hidden = hidden;
     setStartPage(page + 1);
     setEndPage(page + 1);
-    setSortByPosition(true);
+    setSortByPosition(byPosition);
   }
 
   static void read(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
-    read(file, page -> PlainParagraphs.add(page, text));
+    read(file, true, page -> PlainParagraphs.add(page, text));
   }
 
   /** Returns the visible text of each page. */
   public static List<String> ofPages(byte[] file) throws IOException, UnreadableFileException {
     List<String> pages = new ArrayList<>();
-    read(file, pages::add);
+    read(file, true, pages::add);
     return pages;
   }
 
-  private static void read(byte[] file, Consumer<String> pages)
+  /**
+   * The same in the order of drawing, in which a word processor keeps each column and cell whole.
+   */
+  public static List<String> ofPagesAsDrawn(byte[] file)
+      throws IOException, UnreadableFileException {
+    List<String> pages = new ArrayList<>();
+    read(file, false, pages::add);
+    return List.copyOf(pages);
+  }
+
+  private static void read(byte[] file, boolean byPosition, Consumer<String> pages)
       throws IOException, UnreadableFileException {
     try (FlattenedPdf pdf = FlattenedPdf.open(file)) {
       for (int page = 0; page < pdf.pageCount(); page++) {
         BitSet hidden = pdf.flatten(page).unreadableGlyphs();
-        pages.accept(new PdfText(hidden, page).getText(pdf.document()));
+        pages.accept(new PdfText(hidden, page, byPosition).getText(pdf.document()));
       }
     }
   }

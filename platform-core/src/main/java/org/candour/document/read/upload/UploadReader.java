@@ -19,6 +19,7 @@ import org.candour.document.read.text.HiddenContent;
 import org.candour.document.read.text.HiddenContentFinder;
 import org.candour.document.read.text.HiddenKind;
 import org.candour.document.read.text.Inspection;
+import org.candour.document.read.text.PdfText;
 import org.candour.document.read.text.SavedEmail;
 import org.candour.document.read.text.TextExtractor;
 import org.candour.document.worker.FileContent;
@@ -113,6 +114,14 @@ public record UploadReader(String partnership, Optional<OfficeConverter> convert
           return new DocumentText(text.blocks(), text.features(), List.of(), text.body());
         },
         docx -> TextExtractor.extractConverted(docx, TextExtractor.Limits.DEFAULT));
+  }
+
+  /** Returns the visible text of each page of a PDF, in the order in which it is drawn. */
+  public List<String> pagesAsDrawn(FileContent pdf) throws IOException, UnreadableFileException {
+    if (pdf.length() > TextExtractor.MAX_FILE_BYTES) {
+      throw new UnreadableFileException(Reason.TOO_LARGE);
+    }
+    return WORKERS.run(partnership, pdf, WHOLE_FILE_LIMIT, PdfText::ofPagesAsDrawn);
   }
 
   /** Returns a saved email with its attachments. Any other file is refused as unsupported. */

@@ -10,14 +10,18 @@ import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.files.FilesView;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.publication.PublicationView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
 import org.candour.web.common.form.Question;
 
 /**
@@ -47,6 +51,25 @@ record AttachmentTargetOptions(FilesView view, String picked) {
     return parts.length > index && !parts[index].isEmpty()
         ? Optional.of(parts[index])
         : Optional.empty();
+  }
+
+  /**
+   * Returns the form that prepares a publication, if a file for this target would be part of it.
+   */
+  static Optional<String> publicationForm(FilesView view, String value) {
+    String[] parts = value.split("/", -1);
+    return view.inCase()
+        .filter(caseView -> parts.length == 2 && PublicationView.isAvailable(caseView))
+        .filter(
+            caseView ->
+                caseView
+                    .assessment()
+                    .stepDefinition(parts[0], parts[1])
+                    .flatMap(PublicationRules::of)
+                    .isPresent())
+        .map(
+            caseView ->
+                CaseHeader.url(caseView) + Urls.of("reviews", parts[0], "publication", parts[1]));
   }
 
   /** A document is offered only when its upload has to be repeated. */
@@ -127,6 +150,11 @@ record AttachmentTargetOptions(FilesView view, String picked) {
   }
 
   private static String describe(StepStatus step, Optional<String> agency, CaseView caseView) {
+    Optional<PublicationRules> publishes = PublicationRules.of(step.step());
+    if (publishes.isPresent()) {
+      // The step's own name would say that the file has been published.
+      return publishes.get().toEveryAgency() ? "For the bulletin" : "For publication";
+    }
     return step.step().name()
         + agency.map(id -> ": " + FrameworkNames.agency(caseView.framework(), id)).orElse("");
   }

@@ -232,7 +232,10 @@ public class FileUploadHandler {
           layout.parentUrl() + result.field("then"), FlashMessage.VERSION_ATTACHED);
     }
     if (result.errors().isEmpty()) {
-      return PageResponses.redirectTo(redirectUrl(view, layout, target), FlashMessage.ATTACHED);
+      String next =
+          AttachmentTargetOptions.publicationForm(view, result.field("to"))
+              .orElseGet(() -> redirectUrl(view, layout, target));
+      return PageResponses.redirectTo(next, FlashMessage.ATTACHED);
     }
     FilesPage page =
         FilesPage.of(view, layout, result.field("to"), result.field("replaces"), result.accepted());

@@ -20,6 +20,7 @@ import org.candour.web.common.form.Question;
  * @param maxBytes the same limit in bytes, for the client-side check. That also applies it to the
  *     total, because the proxy's limit on a request is only a little higher
  * @param attached the names of the files that were accepted when others were rejected
+ * @param publication the form of the publication that the upload is for; empty if there is none
  */
 public record FilesPage(
     List<CaseHeader> heads,
@@ -31,7 +32,8 @@ public record FilesPage(
     List<Line> replaces,
     String maxSize,
     long maxBytes,
-    List<String> attached) {
+    List<String> attached,
+    String publication) {
 
   /**
    * One file.
@@ -101,7 +103,8 @@ public record FilesPage(
         replaced,
         FileSize.format(view.largest()),
         view.largest(),
-        attached);
+        attached,
+        AttachmentTargetOptions.publicationForm(view, selected).orElse(""));
   }
 
   private static Line line(FileView file, FilesView view, FilesPageLayout layout) {

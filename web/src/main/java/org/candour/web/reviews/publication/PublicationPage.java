@@ -54,7 +54,10 @@ public record PublicationPage(
             .map(
                 release ->
                     ReleasePanel.of(
-                        view, release, active.equals(Optional.of(release.status().key())), form))
+                        view,
+                        release,
+                        active.map(release.status().key()::equals).orElse(true),
+                        form))
             .toList());
   }
 

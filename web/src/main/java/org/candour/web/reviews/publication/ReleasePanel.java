@@ -91,15 +91,25 @@ public record ReleasePanel(
       boolean canKeep,
       boolean kept) {}
 
-  /** What the panel's form offers. */
+  /**
+   * What the panel's form offers.
+   *
+   * @param holds why publishing takes a reason
+   */
   public record Form(
       long draft,
       List<Option> checkers,
       boolean reportsOnly,
       String owner,
       String lastAddress,
-      List<Question> questions) {}
+      List<Question> questions,
+      List<String> holds) {}
 
+  /**
+   * Builds the panel.
+   *
+   * @param active whether the page is about this release, or about none in particular
+   */
   static ReleasePanel of(PublicationView view, ReleaseView release, boolean active, FormView form) {
     CaseView caseView = view.caseView();
     ReleaseStatus status = release.status();
@@ -109,7 +119,9 @@ public record ReleasePanel(
     return new ReleasePanel(
         heading(view, release),
         tag(release),
-        active || next.equals("PREPARE") || next.equals("NONE") ? next : "OPEN",
+        active || next.equals("NONE") || (next.equals("PREPARE") && status.live().isPresent())
+            ? next
+            : "OPEN",
         PublicationUrls.release(caseView, release),
         PublicationUrls.page(caseView, release),
         release.canReportAsPast()
@@ -186,6 +198,9 @@ public record ReleasePanel(
             : new Tag("Recorded as published", "yellow");
       }
       return new Tag(release.isRuledOut() ? "Not to be published" : "Not started", "grey");
+    }
+    if (release.canManage() && !release.problems().isEmpty()) {
+      return new Tag("Needs changes", "yellow");
     }
     return switch (status.stage()) {
       case AWAITING_CONFIRMATION -> new Tag("Awaiting confirmation", "yellow");
@@ -350,6 +365,7 @@ public record ReleasePanel(
         release.canOnlyReport(),
         release.step().step().owner().displayText(),
         release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
-        Question.all(release.questions(view.assessment().facts()), form));
+        Question.all(release.questions(view.assessment().facts()), form),
+        release.holds());
   }
 }
