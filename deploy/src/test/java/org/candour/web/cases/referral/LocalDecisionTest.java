@@ -21,7 +21,7 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.DecisionOptions;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.web.cases.steps.EarlierDecision;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.common.form.AnswerLine;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

@@ -38,6 +38,7 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseIdentity;
 import org.candour.web.cases.ContactPauseWarning;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.cases.JointReviews;
 import org.candour.web.cases.NoticeText;
 import org.candour.web.cases.PlanSummary;

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.candour.domain.form.Option;
 import org.candour.web.cases.CaseIdentity;
 import org.candour.web.cases.ContactPauseWarning;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.common.ReasonView;

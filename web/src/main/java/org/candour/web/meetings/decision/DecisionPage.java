@@ -2,8 +2,8 @@ package org.candour.web.meetings.decision;
 
 import java.util.List;
 import org.candour.domain.form.Option;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.cases.PlanSummary;
-import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.cases.steps.OptionalDecisionQuestions;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.AnswerLine;

@@ -1,4 +1,4 @@
-package org.candour.web.cases.steps;
+package org.candour.web.cases;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         .toList();
   }
 
-  EarlierDecision in(ReviewStatus review) {
+  public EarlierDecision in(ReviewStatus review) {
     return new EarlierDecision(ReviewName.of(review) + ". " + name, outcome, made, answers);
   }
 
