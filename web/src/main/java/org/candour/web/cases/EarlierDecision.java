@@ -98,7 +98,8 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         .map(earlier -> of(view, review, earlier));
   }
 
-  private static Stream<EarlierDecision> sentBack(CaseView view, ReviewStatus review, String step) {
+  /** Returns the decision that sent back a document of this step, until it is handed in again. */
+  public static Stream<EarlierDecision> sentBack(CaseView view, ReviewStatus review, String step) {
     return ReviewDocument.of(review.type()).stream()
         .filter(document -> document.step().id().equals(step))
         .flatMap(

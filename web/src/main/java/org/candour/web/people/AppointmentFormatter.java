@@ -33,8 +33,12 @@ record AppointmentFormatter(PeopleView view) {
     return FrameworkNames.holding(view.framework(), status.appointment().holding());
   }
 
+  /** Returns an empty string for an independent person, who acts for no agency. */
   String agency(AppointmentStatus status) {
-    return view.framework().register().agencyName(status.appointment().agency());
+    String agency = status.appointment().agency();
+    return agency.equals(Appointment.NO_AGENCY)
+        ? ""
+        : view.framework().register().agencyName(agency);
   }
 
   /** Formats the period, as in "Since 1 April 2026, until 31 March 2028". */

@@ -9,6 +9,7 @@ import org.candour.application.common.lists.PrivateNote;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.CaseTasks;
@@ -36,6 +38,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   private static final String COVER =
       "You are receiving this because you are covering for a colleague.";
 
+  private static final String SENT_BACK = "The draft has been returned to you for changes.";
+
   /** Words a step that is still the task of the recipient, or of a colleague whom they cover. */
   Optional<MailItem> stepTask(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
     CaseTasks tasks = new CaseTasks(loaded.caseFile(), loaded.assessment());
@@ -43,17 +47,30 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
         .flatMap(
             task ->
                 forRecipient(
-                    row,
-                    loaded,
-                    visible -> shows(visible, task),
-                    person -> tasks.isFor(task, person),
-                    task(
-                        MailKind.of(row.kind()),
-                        task,
-                        loaded.assessment(),
-                        caseRow.reference(),
-                        review -> nameFor(row.person(), loaded, review))))
+                        row,
+                        loaded,
+                        visible -> shows(visible, task),
+                        person -> tasks.isFor(task, person),
+                        task(
+                            MailKind.of(row.kind()),
+                            task,
+                            loaded.assessment(),
+                            caseRow.reference(),
+                            review -> nameFor(row.person(), loaded, review)))
+                    .map(item -> isSentBack(task, loaded) ? item.withOpening(SENT_BACK) : item))
         .or(() -> personalRequest(row, tasks, caseRow.reference()));
+  }
+
+  private static boolean isSentBack(Task task, LoadedCase loaded) {
+    ReviewStatus review = loaded.assessment().review(task.review()).orElseThrow();
+    return task.kind() == Task.Kind.DO
+        && ReviewDocument.of(review.type()).stream()
+            .filter(document -> document.step().id().equals(task.step()))
+            .anyMatch(
+                document ->
+                    ReviewDocuments.of(review, loaded.caseFile().journal())
+                        .sentBackBy(document)
+                        .isPresent());
   }
 
   /** Words a reminder of something that the recipient was asked for by name. */

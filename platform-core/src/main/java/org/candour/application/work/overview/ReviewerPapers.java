@@ -18,7 +18,7 @@ import org.candour.engine.documents.ReviewDocuments;
 /**
  * What a reviewer's overview needs besides the case.
  *
- * @param drafts the latest document that they have written, for each of their reviews that has one
+ * @param drafts each document that they have written, in the order of the policy
  * @param contact whom they can ring in the business unit
  */
 public record ReviewerPapers(
@@ -51,7 +51,6 @@ public record ReviewerPapers(
     for (ReviewStatus review : view.assessment().reviews()) {
       documents.of(review.review()).stream()
           .filter(document -> document.mayManage() && document.latest().isPresent())
-          .reduce((earlier, later) -> later)
           .map(
               document ->
                   new Draft(
@@ -63,7 +62,7 @@ public record ReviewerPapers(
                           new FactChecks(
                               ReviewDocuments.of(review, view.history()), document.document().id()),
                           request.today())))
-          .ifPresent(drafts::add);
+          .forEach(drafts::add);
     }
     return new ReviewerPapers(
         documents,
@@ -72,7 +71,7 @@ public record ReviewerPapers(
         BusinessUnitContact.find(request, Optional.of(opened.caseFile())));
   }
 
-  public Optional<Draft> draft(String review) {
-    return drafts.stream().filter(draft -> draft.document().review().equals(review)).findFirst();
+  public List<Draft> draftsOf(String review) {
+    return drafts.stream().filter(draft -> draft.document().review().equals(review)).toList();
   }
 }

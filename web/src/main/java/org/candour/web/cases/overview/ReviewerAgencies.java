@@ -30,7 +30,7 @@ public record ReviewerAgencies(List<Row> rows, List<Link> chronology, String ask
   }
 
   /**
-   * One agency. Each list has at most one element.
+   * One agency. It has a fact check for each draft that it was sent, and at most one of the others.
    *
    * @param contact who sent its return; may be empty
    * @param question its most urgent question

@@ -17,6 +17,7 @@ import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.work.overview.ReviewerPapers;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -38,7 +39,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
 
 /** Builds the table of agencies on a reviewer's overview. */
 record ReviewerAgenciesBuilder(
-    ReviewStatus review, CaseQuestions questions, Optional<ReviewerPapers.Draft> draft) {
+    ReviewStatus review, CaseQuestions questions, List<ReviewerPapers.Draft> drafts) {
 
   ReviewerAgencies build() {
     Map<String, AgencyReturn> returns = managementReviews();
@@ -47,7 +48,7 @@ record ReviewerAgenciesBuilder(
         .map(AgencyQuestion::agency)
         .filter(agency -> questions.mostUrgent(agency).isPresent())
         .forEach(agencies::add);
-    agencies.addAll(factChecks().keySet());
+    drafts.forEach(draft -> agencies.addAll(factChecks(draft).keySet()));
     int events = CaseChronology.of(view()).events().size();
     return new ReviewerAgencies(
         agencies.stream()
@@ -93,7 +94,12 @@ record ReviewerAgenciesBuilder(
             .orElse(""),
         received.map(this::received).or(() -> asked.map(this::awaited)).stream().toList(),
         questions.mostUrgent(agency).map(this::question).stream().toList(),
-        Stream.ofNullable(factChecks().get(agency)).map(this::factCheck).toList());
+        drafts.stream()
+            .flatMap(
+                draft ->
+                    Stream.ofNullable(factChecks(draft).get(agency))
+                        .map(check -> factCheck(check, draft)))
+            .toList());
   }
 
   private Cell received(ReceivedReturn sent) {
@@ -136,25 +142,22 @@ record ReviewerAgenciesBuilder(
         text);
   }
 
-  private Map<String, FactCheckSummary.AgencyCheck> factChecks() {
-    return draft
-        .flatMap(ReviewerPapers.Draft::factCheck)
-        .map(FactCheckSummary::agencies)
-        .orElse(Map.of());
+  private static Map<String, FactCheckSummary.AgencyCheck> factChecks(ReviewerPapers.Draft draft) {
+    return draft.factCheck().map(FactCheckSummary::agencies).orElse(Map.of());
   }
 
-  private Cell factCheck(FactCheckSummary.AgencyCheck check) {
+  private Cell factCheck(FactCheckSummary.AgencyCheck check, ReviewerPapers.Draft draft) {
+    ReviewDocument document = draft.document().document();
+    String name = drafts.size() > 1 ? document.name() : "";
     return switch (check.state()) {
-      case DUE, LATE -> new Cell(due(check.dueOn()), "", "", "");
+      case DUE, LATE -> new Cell(due(check.dueOn()), "", name, "");
       case COMMENTED ->
           Cell.of(
               Plural.count(check.comments(), "comment"),
-              DocumentUrls.page(
-                      view(), review.review(), draft.orElseThrow().document().document().id())
-                  + "#comments",
-              "");
-      case NO_COMMENTS -> Cell.of("No comments", "", "");
-      case NO_REPLY -> Cell.of("No reply", "", "");
+              DocumentUrls.page(view(), review.review(), document.id()) + "#comments",
+              name);
+      case NO_COMMENTS -> Cell.of("No comments", "", name);
+      case NO_REPLY -> Cell.of("No reply", "", name);
     };
   }
 

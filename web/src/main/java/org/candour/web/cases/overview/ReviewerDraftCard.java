@@ -7,11 +7,15 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.work.overview.ReviewerPapers;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.common.Link;
 import org.candour.web.reviews.documents.DocumentUrls;
 
@@ -21,6 +25,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param summary where it has got to, as sentences
  * @param namesFound the name check's finding, as a sentence; empty if it found nothing
  * @param hiddenContent what would stop it from being published
+ * @param sentBack the decision that sent this version back, if one did
  */
 public record ReviewerDraftCard(
     String kicker,
@@ -29,7 +34,8 @@ public record ReviewerDraftCard(
     List<Link> links,
     String summary,
     String namesFound,
-    List<String> hiddenContent) {
+    List<String> hiddenContent,
+    List<EarlierDecision> sentBack) {
   private static final int NAMES_SHOWN = 3;
 
   static ReviewerDraftCard of(CaseView view, ReviewerPapers.Draft draft) {
@@ -56,7 +62,19 @@ public record ReviewerDraftCard(
             ? "It has been signed off."
             : sent(draft, LondonTime.dayOf(view.assessment().about())) + answered(document),
         finding(draft.namesFound()),
-        draft.hiddenContent());
+        draft.hiddenContent(),
+        sentBack(view, draft));
+  }
+
+  private static List<EarlierDecision> sentBack(CaseView view, ReviewerPapers.Draft draft) {
+    ReviewStatus review = view.assessment().review(draft.document().review()).orElseThrow();
+    ReviewDocument document = draft.document().document();
+    return ReviewDocuments.of(review, view.history())
+            .sentBack(document)
+            .filter(version -> version.number() == draft.latest().version().number())
+            .isPresent()
+        ? EarlierDecision.sentBack(view, review, document.step().id()).toList()
+        : List.of();
   }
 
   /** Says who has this version, or else when it was attached. */

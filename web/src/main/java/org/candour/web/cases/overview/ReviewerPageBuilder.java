@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,8 +61,8 @@ public record ReviewerPageBuilder(
   }
 
   private ReviewerPage page(CasePage common) {
-    Optional<ReviewerPapers.Draft> draft = papers.draft(commission.id());
-    List<OverviewTask> tasks = draft.map(this::tasksAround).orElseGet(() -> OverviewTask.all(own));
+    List<ReviewerPapers.Draft> drafts = papers.draftsOf(commission.id());
+    List<OverviewTask> tasks = tasksAround(drafts);
     return new ReviewerPage(
         common,
         tasks.stream().limit(1).toList(),
@@ -76,9 +78,9 @@ public record ReviewerPageBuilder(
             .stream()
             .toList(),
         meeting().stream().toList(),
-        draft.map(found -> ReviewerDraftCard.of(view(), found)).stream().toList(),
-        new ReviewerAgenciesBuilder(review(), papers.questions(), draft).build(),
-        ReviewerRecommendations.of(ProposalsView.of(view(), review()), draft.isPresent()).stream()
+        drafts.stream().map(draft -> ReviewerDraftCard.of(view(), draft)).toList(),
+        new ReviewerAgenciesBuilder(review(), papers.questions(), drafts).build(),
+        ReviewerRecommendations.of(ProposalsView.of(view(), review()), !drafts.isEmpty()).stream()
             .toList(),
         Stream.concat(documents(), decision().stream()).toList(),
         papers
@@ -92,31 +94,42 @@ public record ReviewerPageBuilder(
   }
 
   /** Comments are answered before the next draft is handed in, so the two make one task. */
-  private List<OverviewTask> tasksAround(ReviewerPapers.Draft draft) {
+  private List<OverviewTask> tasksAround(List<ReviewerPapers.Draft> drafts) {
     List<OverviewTask> tasks = new ArrayList<>(OverviewTask.all(own));
-    ReviewDocument document = draft.document().document();
-    int answer =
-        indexOf(
-            task -> task.kind() == Task.Kind.ANSWER_COMMENTS && task.step().equals(document.id()));
-    int handIn =
-        indexOf(task -> task.kind() == Task.Kind.DO && task.step().equals(document.step().id()));
-    if (answer < 0) {
-      return tasks;
+    Set<Integer> handedIn = new HashSet<>();
+    Set<Integer> merged = new HashSet<>();
+    for (ReviewerPapers.Draft draft : drafts) {
+      ReviewDocument document = draft.document().document();
+      int answer =
+          indexOf(
+              task ->
+                  task.kind() == Task.Kind.ANSWER_COMMENTS && task.step().equals(document.id()));
+      if (answer < 0) {
+        continue;
+      }
+      int handIn =
+          indexOf(task -> task.kind() == Task.Kind.DO && task.step().equals(document.step().id()));
+      boolean merges = handIn >= 0 && handedIn.add(handIn); // one step can hand in two documents
+      OverviewTask comments = tasks.get(answer);
+      tasks.set(
+          merges ? Math.min(answer, handIn) : answer,
+          new OverviewTask(
+              "Answer "
+                  + Plural.count(draft.document().unanswered(), "comment")
+                  + (drafts.size() > 1 ? " on “" + document.name() + "”" : ""),
+              comments.href() + "#comments",
+              "Answer the comments",
+              merges ? thenHandIn(own.rows().get(handIn).task().orElseThrow()) : "",
+              comments.review(),
+              merges ? tasks.get(handIn).due() : comments.due()));
+      if (merges) {
+        merged.add(Math.max(answer, handIn));
+      }
     }
-    OverviewTask comments = tasks.get(answer);
-    tasks.set(
-        handIn < 0 ? answer : Math.min(answer, handIn),
-        new OverviewTask(
-            "Answer " + Plural.count(draft.document().unanswered(), "comment"),
-            comments.href() + "#comments",
-            "Answer the comments",
-            handIn < 0 ? "" : thenHandIn(own.rows().get(handIn).task().orElseThrow()),
-            comments.review(),
-            handIn < 0 ? comments.due() : tasks.get(handIn).due()));
-    if (handIn >= 0) {
-      tasks.remove(Math.max(answer, handIn));
-    }
-    return tasks;
+    return IntStream.range(0, tasks.size())
+        .filter(i -> !merged.contains(i))
+        .mapToObj(tasks::get)
+        .toList();
   }
 
   private int indexOf(Predicate<Task> wanted) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.people.admin.InvitationLinkService;
 import org.candour.application.people.partnerships.PartnershipService;
@@ -41,7 +42,8 @@ public class InvitedSignIn {
   }
 
   /**
-   * An agency contact goes to their request, or their list of requests. Others see their new roles.
+   * An agency contact goes to their request or their list of requests, and a reviewer to their
+   * reviews. Others see their new roles.
    */
   String landingUrl(String partnership, PersonId account) {
     TenantUser user = partnershipService.signedIn(new PartnershipId(partnership), account);
@@ -49,10 +51,17 @@ public class InvitedSignIn {
     if (request.isPresent()) {
       return Urls.of("p", partnership, "cases", request.get());
     }
-    return homeService.owesReturn(user)
+    return homeService.owesReturn(user) || isReviewer(user)
         ? Urls.of("p", partnership, "work")
         : Urls.of("p", partnership, "people", "person")
             + "?who="
             + Urls.encode(user.person().value());
+  }
+
+  private boolean isReviewer(TenantUser user) {
+    return partnershipService
+        .resolveCaller(user)
+        .filter(caller -> caller.role() == PrimaryRole.REVIEWER)
+        .isPresent();
   }
 }
