@@ -142,7 +142,7 @@ class LearningTest {
             .get(0)
             .earlier();
 
-    assertThat(earlier.suggestsRepeat()).isTrue();
+    assertThat(earlier.sameTheme()).anyMatch(match -> !match.item().recommendation());
     assertThat(earlier.sameTheme())
         .extracting(match -> match.item().text())
         .containsExactly("Care had not restarted.", imported.text());

@@ -632,4 +632,21 @@ class ReviewerAppointmentTest {
     return new CaseNotices(demo.view(user, reference), "")
         .links().stream().map(Link::text).toList();
   }
+
+  @Test
+  void a_credit_against_a_commitment_reduces_what_is_committed_and_counts_once() {
+    Costs before = review(MANAGER).commission().costs();
+    Costs.Line fee = before.of(CostKind.COMMITMENT).findFirst().orElseThrow();
+    Optional<Long> against = Optional.of(fee.sequence());
+    long left = before.remainderOf(fee);
+
+    assertRefused(execute(MANAGER, cost(CostKind.CREDIT, left + 1, against)), "not yet invoiced");
+    commission(MANAGER, cost(CostKind.CREDIT, left, against));
+
+    Costs after = review(MANAGER).commission().costs();
+    assertThat(after.notYetInvoiced()).isEqualTo(before.notYetInvoiced() - left);
+    assertThat(after.total()).isEqualTo(before.total() - left);
+    assertRefused(
+        execute(MANAGER, cost(CostKind.BUDGET, 100, against)), "Only an invoice or a credit");
+  }
 }

@@ -287,21 +287,31 @@ record CommissionValidator(
           "Enter what the amount is for.");
     }
     Costs costs = commission.costs();
-    if (cost.commitment().isPresent()
-        && (kind != CostKind.INVOICE
-            || costs
-                .of(CostKind.COMMITMENT)
-                .noneMatch(line -> line.sequence() == cost.commitment().get()))) {
-      result.addViolation(
-          Reason.input(
-              "commitment",
-              "Only an invoice can be set against a commitment, which must be in this review."));
-    }
+    cost.commitment().ifPresent(sequence -> validateAgainstCommitment(cost, sequence, costs));
     if (kind == CostKind.CREDIT && cost.pence() > costs.total()) {
       result.addViolation(Reason.input("amount", "A credit must not be more than the total cost."));
     }
     if (kind == CostKind.COMMITMENT || kind == CostKind.BUDGET) {
       requireOverspendEscalated();
+    }
+  }
+
+  private void validateAgainstCommitment(
+      CommissionEvent.CostRecorded cost, long sequence, Costs costs) {
+    Optional<Costs.Line> commitment =
+        costs.of(CostKind.COMMITMENT).filter(line -> line.sequence() == sequence).findFirst();
+    boolean isCredit = cost.costKind() == CostKind.CREDIT;
+    if (commitment.isEmpty() || !(isCredit || cost.costKind() == CostKind.INVOICE)) {
+      result.addViolation(
+          Reason.input(
+              "commitment",
+              "Only an invoice or a credit can be set against a commitment, which must be in this review."));
+    } else if (isCredit && cost.pence() > costs.remainderOf(commitment.get())) {
+      result.addViolation(
+          Reason.input(
+                  "amount",
+                  "A credit against a commitment must not be more than the part that is not yet invoiced.")
+              .withRemedy("Record a refund as a credit with no commitment."));
     }
   }
 

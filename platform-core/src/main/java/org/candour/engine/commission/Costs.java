@@ -39,22 +39,33 @@ public record Costs(List<Line> lines) {
    * credits. An invoice against a commitment is therefore not counted twice.
    */
   public long total() {
-    return Math.max(0, sum(CostKind.INVOICE) + notYetInvoiced() - sum(CostKind.CREDIT));
+    return Math.max(0, sum(CostKind.INVOICE) + notYetInvoiced() - moneyBack());
   }
 
-  /** Returns what remains of all commitments after their invoices. */
+  /**
+   * Returns the credits other than those against a commitment, which only reduce what remains of
+   * it.
+   */
+  public long moneyBack() {
+    return of(CostKind.CREDIT)
+        .filter(line -> line.cost().commitment().isEmpty())
+        .mapToLong(line -> line.cost().pence())
+        .sum();
+  }
+
+  /** Returns what remains of all commitments after their invoices and credits. */
   public long notYetInvoiced() {
     return of(CostKind.COMMITMENT).mapToLong(this::remainderOf).sum();
   }
 
-  /** Returns what remains of a commitment after its invoices. */
+  /** Returns what remains of a commitment after its invoices and credits. */
   public long remainderOf(Line commitment) {
-    long invoiced =
-        of(CostKind.INVOICE)
+    long settled =
+        lines.stream()
             .filter(line -> line.cost().commitment().equals(Optional.of(commitment.sequence())))
             .mapToLong(line -> line.cost().pence())
             .sum();
-    return Math.max(0, commitment.cost().pence() - invoiced);
+    return Math.max(0, commitment.cost().pence() - settled);
   }
 
   /** Returns the amount over budget; 0 if within it, or if no budget is set. */

@@ -106,7 +106,7 @@ class LearningPagesTest {
   }
 
   @Test
-  void a_new_finding_is_offered_as_repeated_before_it_is_saved() {
+  void a_new_finding_is_shown_earlier_ones_and_its_author_says_whether_it_is_repeated() {
     LearningRoute form = form(review, FindingForm.NAME, "");
     FormData typed = FormData.empty().with("themes", List.of("self-neglect"));
     typed.fields().putSingle(LearningEvent.FINDING, "Hoarding was not seen as a risk.");
@@ -117,7 +117,10 @@ class LearningPagesTest {
 
     assertThat(show(form, next)).contains("Refusals of care", "Save the finding");
     assertThat(form.nextStage().apply(next)).isEmpty();
-    assertThat(form.command().apply(next))
+    assertThat(form.flow().errors(next))
+        .asString()
+        .contains("Select whether it is new or repeated");
+    assertThat(form.command().apply(next.with("repeated", "yes")))
         .isEqualTo(
             new LearningCommand.RecordFinding(
                 REVIEW,

@@ -22,9 +22,4 @@ public record EarlierLearning(
       this(item, words, 0);
     }
   }
-
-  /** Whether an earlier finding has the same theme, so that a new one may be a repeat. */
-  public boolean suggestsRepeat() {
-    return sameTheme.stream().anyMatch(match -> !match.item().recommendation());
-  }
 }

@@ -58,8 +58,7 @@ record CostTable(DraftContext draft, PeriodReportTemplate.Section section) {
             .toList();
     Costs costs =
         new Costs(toDate.stream().filter(line -> draft.period.contains(line.day())).toList());
-    long net =
-        costs.sum(CommissionEvent.CostKind.INVOICE) - costs.sum(CommissionEvent.CostKind.CREDIT);
+    long net = costs.sum(CommissionEvent.CostKind.INVOICE) - costs.moneyBack();
     return net == 0
         ? Optional.empty()
         : Optional.of(new Spending(new CountedRow(review, costs.lines().get(0).day()), net));

@@ -128,7 +128,7 @@ record FindingForm(
         target.learning().caseView().assessment().plan().ofReview(target.review().id());
     List<String> linked = existing.map(finding -> finding.filed().addressedBy()).orElse(List.of());
     List<Option> options = new ArrayList<>();
-    for (ActionPlan.Recommendation made : plan.recommendations()) {
+    for (ActionPlan.Recommendation made : plan.latestWordings()) {
       options.add(response("Recommendation", made.recommendation(), made.text()));
     }
     for (ActionStatus action : plan.actions()) {
@@ -148,16 +148,11 @@ record FindingForm(
     return target.earlier(service, text, data.all(THEMES.name()));
   }
 
-  /** If an earlier finding has the same theme, "repeated" is offered for the user to confirm. */
+  /**
+   * Earlier learning is shown before the finding is saved, and its author says if it is a repeat.
+   */
   private Optional<FormData> nextStage(FormData data) {
-    if (isToBeSaved(data)) {
-      return Optional.empty();
-    }
-    FormData next = data.with(COMPARED, "yes");
-    boolean suggestsRepeat =
-        data.text(REPEATED.name()).isEmpty()
-            && earlier(data).filter(EarlierLearning::suggestsRepeat).isPresent();
-    return Optional.of(suggestsRepeat ? next.with(REPEATED.name(), "yes") : next);
+    return isToBeSaved(data) ? Optional.empty() : Optional.of(data.with(COMPARED, "yes"));
   }
 
   private LearningCommand command(FormData data) {

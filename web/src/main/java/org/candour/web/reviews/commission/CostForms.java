@@ -86,9 +86,12 @@ record CostForms(ReviewerSelection selection) {
   }
 
   private Control<String> commitment(FormData data) {
-    boolean isInvoice = data.is(KIND.name(), CostKind.INVOICE.name());
-    Field field = question("commitment", "Which commitment is the invoice for?", commitments());
-    return requiredIf(isInvoice, field).map(Value::displayText);
+    boolean mustSay =
+        data.is(KIND.name(), CostKind.INVOICE.name())
+            || data.is(KIND.name(), CostKind.CREDIT.name());
+    Field field =
+        question("commitment", "Which commitment is the invoice or credit for?", commitments());
+    return requiredIf(mustSay, field).map(Value::displayText);
   }
 
   /** Returns the commitments that are not fully invoiced. */
@@ -106,7 +109,8 @@ record CostForms(ReviewerSelection selection) {
       }
     }
     if (!options.isEmpty()) {
-      options.add(new Option(NO_COMMITMENT, "None: it is an extra cost, or not an invoice"));
+      options.add(
+          new Option(NO_COMMITMENT, "None: it is an extra cost, a refund or a contribution"));
     }
     return options;
   }

@@ -28,8 +28,8 @@ public record CostsPanel(
     totals.add(new Total("Budget", costs.budget().map(CostsPanel::pounds).orElse("Not set")));
     totals.add(new Total("Invoiced", pounds(costs.sum(CostKind.INVOICE))));
     totals.add(new Total("Committed, not yet invoiced", pounds(costs.notYetInvoiced())));
-    if (costs.sum(CostKind.CREDIT) > 0) {
-      totals.add(new Total("Less credits", pounds(costs.sum(CostKind.CREDIT))));
+    if (costs.moneyBack() > 0) {
+      totals.add(new Total("Less credits", pounds(costs.moneyBack())));
     }
     totals.add(new Total("Total cost", pounds(costs.total())));
     return new CostsPanel(
