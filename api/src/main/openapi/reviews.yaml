@@ -108,6 +108,8 @@ paths:
       summary: Download a review's report as a Word document
       description: >
         Marked as a draft until it is signed off. The covering letter is `letters/national`.
+      parameters:
+        - { name: version, in: query, description: "One of the report's `signedVersions`, as it was signed off. Defaults to the report as it is now.", schema: { type: integer, minimum: 1 } }
       responses:
         "200":
           description: The file, as a download.
@@ -124,6 +126,8 @@ paths:
       operationId: getReviewReportPdf
       tags: [cases]
       summary: Download a review's report as a tagged PDF
+      parameters:
+        - { name: version, in: query, description: "One of the report's `signedVersions`, as it was signed off. Defaults to the report as it is now.", schema: { type: integer, minimum: 1 } }
       responses:
         "200":
           description: The file, as a download.
@@ -806,6 +810,12 @@ components:
         coveredQuestions: { description: "Once it is signed off, the questions of the sending step that it answers with yes." }
         uncheckedSections: { description: "The sections that need `check-text` before sign-off." }
         recordVersion: { description: "Identifies the state of the case record, for `check-text`." }
+        signedVersions: { description: "Every version that has been signed off, oldest first. Each can still be downloaded." }
+    ReviewReportVersion:
+      x-record: org.candour.api.reviews.reports.ReportResponse$VersionResponse
+      properties:
+        signedOffBy: { description: "The signer's name." }
+        sentOn: { description: "Absent unless this version was recorded as sent." }
     ReviewReportGap:
       x-record: org.candour.application.common.sections.SectionGap
       properties:

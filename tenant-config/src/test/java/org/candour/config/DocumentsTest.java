@@ -1,5 +1,9 @@
 package org.candour.config;
 
+import java.time.LocalDate;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.reports.ReportSignOff;
+import org.candour.engine.assessment.StepDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.DraftingCase.PLAIN;
 import static org.candour.config.DraftingCase.attached;
@@ -99,6 +103,38 @@ class DocumentsTest {
 
     review.does("director", decided("agreed", version(2)));
     assertThat(review.tasks()).noneMatch(task -> task.contains("Sign off"));
+  }
+
+  @Test
+  void the_first_sign_off_of_a_corrected_report_decides_lateness() {
+    DraftingCase corrected =
+        new DraftingCase(
+            DraftingCase.STEPS.replace(
+                "decision: Sign-off\n",
+                "decision: Sign-off\n        limits: [{ rule: NS-G-01, within: 10 days, of: referral }]\n"));
+    corrected.readyToWrite().attach("aa").does("manager", done("write", PLAIN));
+    corrected.on("2026-06-03").does("director", decided("agreed", version(1)));
+    long first = corrected.journal().size();
+    corrected.on("2026-07-15").attach("bb").does("director", decided("agreed", version(2)));
+
+    StepDeadline due = corrected.review().step("sign").orElseThrow().due().get(0);
+    assertThat(due.state()).isEqualTo(StepDeadline.State.MET);
+    assertThat(ReportSignOff.day(corrected.review().type(), corrected.review().steps()))
+        .contains(LocalDate.of(2026, 6, 3));
+    assertThat(corrected.journal().get(corrected.journal().size() - 1).verdict().marks()).isEmpty();
+    assertThat(corrected.approved()).contains("bb");
+
+    corrected.does(
+        "director",
+        new CorrectionEvent.Corrected(
+            first,
+            CorrectionEvent.Corrected.HAPPENED,
+            Map.of(
+                CorrectionEvent.Corrected.HAPPENED,
+                new Value.Moment(new OnDate(LocalDate.of(2026, 6, 30))))));
+
+    assertThat(corrected.review().step("sign").orElseThrow().due().get(0).state())
+        .isEqualTo(StepDeadline.State.MET_LATE);
   }
 
   @Test

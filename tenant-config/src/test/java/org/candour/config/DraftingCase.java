@@ -79,6 +79,11 @@ final class DraftingCase {
     return does("director", done("notify", Map.of())).does("manager", done("terms", Map.of()));
   }
 
+  DraftingCase on(String day) {
+    driver.on(day);
+    return this;
+  }
+
   DraftingCase storedWithGaps(JournalEvent event, String... gaps) {
     driver.storedWithGaps(event, gaps);
     return this;

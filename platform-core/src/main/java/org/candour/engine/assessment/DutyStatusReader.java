@@ -1,5 +1,6 @@
 package org.candour.engine.assessment;
 
+import org.candour.engine.documents.Gaps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,9 +27,7 @@ record DutyStatusReader(
     if (step.owner() instanceof Owner.ByAgency each && !review.isDoneOutside(step.id())) {
       return all(step, asked(step, each));
     }
-    return review
-        .last(step.id(), StepDone.class)
-        .map(
+    return firstSending(step).or(() -> review.last(step.id(), StepDone.class)).map(
             done -> {
               Optional<String> answer = ((StepDone) done.event()).answer();
               boolean closed =
@@ -42,6 +41,18 @@ record DutyStatusReader(
             })
         .or(() -> byReferral(step))
         .or(() -> byBooking(step));
+  }
+
+  /** Sending a corrected report does not change when the report was sent. */
+  private Optional<KnownEntry> firstSending(Step.Obligation step) {
+    if (type.report().isEmpty()
+        || !type.report().get().sentAt().contains(step.id())
+        || step.items().anyNumberOfTimes()) {
+      return Optional.empty();
+    }
+    return review.of(step.id()).stream()
+        .filter(known -> known.event() instanceof StepDone && !Gaps.isWithoutReport(known))
+        .findFirst();
   }
 
   /** Returns the agencies that owe an individual answer. */

@@ -427,8 +427,7 @@ record StepDeadlineBuilder(
             Optional.empty()),
         before,
         message + missed.map(day -> " " + StepDeadline.missedText(day)).orElse(""),
-        state(status, limit, before, isRunning(status, limit, calculated)),
-        status.met());
+        state(status, limit, before, isRunning(status, limit, calculated)), status.firstMet());
   }
 
   /**
@@ -450,9 +449,7 @@ record StepDeadlineBuilder(
   private StepDeadline.State state(
       StepStatus status, TimeLimit limit, Optional<Instant> before, boolean runs) {
     if (done(status)) {
-      return status.met().isPresent()
-              && before.isPresent()
-              && !status.met().get().start().isBefore(before.get())
+      return status.firstMet().isPresent() && before.isPresent() && !status.firstMet().get().start().isBefore(before.get())
           ? StepDeadline.State.MET_LATE
           : StepDeadline.State.MET;
     }

@@ -117,6 +117,8 @@ public final class StepReader {
     }
     List<StepStatus> dated = new ArrayList<>(states.size());
     Withdrawals withdrawals = new Withdrawals(type, review, index.journal(), this::dueOf);
+    FirstSignOff signOffs = new FirstSignOff(type, review, index.journal());
+    states.replaceAll(signOffs::applyTo);
     for (StepStatus state : withRecurrencesEnded(states)) {
       dated.add(
           withdrawals.apply(

@@ -101,6 +101,7 @@ public record StepStatus(
    * @param fellShort whether a step for each person is finished without having taken place with
    *     them all
    * @param origin the earlier review's step that met it, without its outcome
+   * @param firstMet when it first signed off a document that was then corrected and signed off again
    */
   public record Result(
       Optional<String> outcome,
@@ -109,8 +110,20 @@ public record StepStatus(
       Optional<EventTime> met,
       Provenance provenance,
       boolean fellShort,
-      Optional<StepStatus> origin) {
+      Optional<StepStatus> origin,
+      Optional<EventTime> firstMet) {
     static final Result NONE = timeOnly(Optional.empty());
+
+    public Result(
+        Optional<String> outcome,
+        Optional<String> outcomeLabel,
+        Optional<Long> sequence,
+        Optional<EventTime> met,
+        Provenance provenance,
+        boolean fellShort,
+        Optional<StepStatus> origin) {
+      this(outcome, outcomeLabel, sequence, met, provenance, fellShort, origin, Optional.empty());
+    }
 
     public Result(
         Optional<String> outcome,
@@ -136,11 +149,15 @@ public record StepStatus(
     }
 
     public Result with(Provenance other) {
-      return new Result(outcome, outcomeLabel, sequence, met, other, fellShort, origin);
+      return new Result(outcome, outcomeLabel, sequence, met, other, fellShort, origin, firstMet);
     }
 
     public Result withOrigin(Optional<StepStatus> other) {
-      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, other);
+      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, other, firstMet);
+    }
+
+    Result firstMetAt(EventTime when) {
+      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, origin, Optional.of(when));
     }
   }
 
@@ -239,6 +256,11 @@ public record StepStatus(
 
   public Optional<String> outcomeLabel() {
     return result.outcomeLabel();
+  }
+
+  /** Returns the time that decides whether it was met late: that of the first of several sign-offs. */
+  public Optional<EventTime> firstMet() {
+    return result.firstMet().isPresent() ? result.firstMet() : met();
   }
 
   public boolean fellShort() {

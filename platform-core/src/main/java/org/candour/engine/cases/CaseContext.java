@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import org.candour.engine.reports.SendingRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -313,8 +314,19 @@ record CaseContext(
       }
       result.addViolation(step.waitsFor());
     }
-    new StepTimingValidator(framework, step, result).checkCompleted(happened());
+    if (!isForCorrectedReport(step)) {
+      new StepTimingValidator(framework, step, result).checkCompleted(happened());
+    }
     checkReasons(step, result);
+  }
+
+  /** The first sign-off or sending decides lateness, so a corrected report's is not timed. */
+  private boolean isForCorrectedReport(StepStatus step) {
+    return step.state() == StepStatus.State.MET
+        && (step.step().signsOffDocument()
+            || reviewOf(step)
+                .filter(review -> SendingRule.hasCorrectionToSend(review, step, caseFile.journal()))
+                .isPresent());
   }
 
   private void checkReasons(StepStatus step, ValidationResult result) {

@@ -56,6 +56,11 @@ record ReportValidator(
         .review(key.review())
         .flatMap(review -> SendingRule.refusal(review, key.step(), context.caseFile().journal()))
         .ifPresent(reason -> result.addRequirement(reason, Gaps.WITHOUT_REPORT));
+    context
+        .assessment()
+        .review(key.review())
+        .filter(review -> SendingRule.isBeforeSignOff(review, key.step(), context.happened().day(), context.caseFile().journal()))
+        .ifPresent(review -> result.note(Optional.empty(), "The date on which the report was sent is before its sign-off."));
   }
 
   private void validate(ReportEvent event) {

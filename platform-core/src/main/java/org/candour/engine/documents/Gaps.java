@@ -1,5 +1,6 @@
 package org.candour.engine.documents;
 
+import org.candour.engine.reports.SendingRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -238,10 +239,13 @@ public final class Gaps {
    */
   public static boolean lacksReport(ReviewStatus review, StepStatus step, Journal journal) {
     Optional<KnownEntry> sent =
-        step.sequence().flatMap(journal::find).filter(entry -> hasFlag(entry, WITHOUT_REPORT));
+        step.sequence().flatMap(journal::find).filter(Gaps::isWithoutReport);
     return sent.isPresent()
         && !step.doneOutside()
-        && !ReviewDocuments.of(review, journal).hasOutsideReport()
+        && ReviewDocuments.of(review, journal)
+            .outsideReport()
+            .filter(report -> report.sequence() > sent.get().sequence() || !SendingRule.isForEarlierDecision(report, review, journal))
+            .isEmpty()
         && (step.step().needsOnlyAnswers()
             || journal
                 .active()
@@ -250,6 +254,11 @@ public final class Gaps {
                     later ->
                         later.event() instanceof ReportEvent.ReportSignedOff signed
                             && signed.review().equals(review.review())));
+  }
+
+  /** Whether an entry recorded a report as sent while there was no approved one. */
+  public static boolean isWithoutReport(KnownEntry known) {
+    return hasFlag(known, WITHOUT_REPORT);
   }
 
   private static boolean hasFlag(KnownEntry known, String description) {

@@ -59,12 +59,11 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .reduce((earlier, later) -> later);
   }
 
-  /** Whether a report that was approved outside the service is attached. */
-  public boolean hasOutsideReport() {
+  /** Returns the latest attached report that was approved outside the service. */
+  public Optional<DocumentVersion> outsideReport() {
     return versions().stream()
-        .anyMatch(
-            version ->
-                version.document().equals(ReviewDocument.OUTSIDE_REPORT) && !version.isErased());
+        .filter(version -> version.document().equals(ReviewDocument.OUTSIDE_REPORT) && !version.isErased())
+        .reduce((earlier, later) -> later);
   }
 
   /** A withdrawn version keeps its number, because a comment or a decision may name it. */

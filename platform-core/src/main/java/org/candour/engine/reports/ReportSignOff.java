@@ -20,12 +20,12 @@ import org.candour.engine.assessment.StepStatus;
 public final class ReportSignOff {
   private ReportSignOff() {}
 
-  /** Returns the day of the last sign-off; empty until every one has been given. */
+  /** Returns the day of the last sign-off, ignoring those of a corrected version. Empty until every one has been given. */
   public static Optional<LocalDate> day(ReviewType type, List<StepStatus> steps) {
     List<StepStatus> signOffs = ofReport(type, steps);
     return signOffs.stream().allMatch(ReportSignOff::wasGiven)
         ? signOffs.stream()
-            .flatMap(status -> status.met().stream())
+            .flatMap(status -> status.firstMet().stream())
             .map(EventTime::day)
             .max(Comparator.naturalOrder())
         : Optional.empty();

@@ -1,5 +1,8 @@
 package org.candour.engine.reports;
 
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -29,9 +32,38 @@ import org.candour.engine.validation.Journal;
 public final class SendingRule {
   private SendingRule() {}
 
-  /** Whether the review's report is signed off, or one that was approved elsewhere is attached. */
+  /** Whether a report of the decisions that now stand is signed off, or was approved elsewhere and is attached. */
   public static boolean isMet(ReviewStatus review, List<JournalEntry> journal) {
-    return isSignedOff(review, journal) || ReviewDocuments.of(review, journal).hasOutsideReport();
+    return isSignedOff(review, journal) || hasOutsideReport(review, journal);
+  }
+
+  private static boolean hasOutsideReport(ReviewStatus review, List<JournalEntry> journal) {
+    return ReviewDocuments.of(review, journal)
+        .outsideReport()
+        .filter(report -> !isForEarlierDecision(report, review, journal))
+        .isPresent();
+  }
+
+  /** Whether a decision that was made before a report was attached no longer stands. */
+  public static boolean isForEarlierDecision(
+      DocumentVersion report, ReviewStatus review, List<JournalEntry> journal) {
+    long attached = report.sequence();
+    return review.type().report().stream()
+        .flatMap(template -> template.decisions().stream())
+        .flatMap(id -> review.step(id).stream())
+        .filter(step -> wasTakenBefore(attached, new ReviewStepKey(review.review(), step.step().id()), journal))
+        .anyMatch(
+            step ->
+                !step.isDone()
+                    || step.sequence()
+                        .filter(decided -> decided > attached || wasReplacedAt(attached, decided, journal))
+                        .isPresent());
+  }
+
+  private static boolean wasTakenBefore(long sequence, ReviewStepKey step, List<JournalEntry> journal) {
+    return journal.stream()
+        .filter(entry -> entry.sequence() < sequence)
+        .anyMatch(entry -> ReviewJournalIndex.completedBy(entry.event()).equals(Optional.of(step)));
   }
 
   /** Whether the review's report is signed off with the decisions that now stand. */
@@ -83,8 +115,7 @@ public final class SendingRule {
                         "The "
                             + report.nameInSentence()
                             + " has not been signed off"
-                            + (isSuperseded(review, journal)
-                                ? " since the decision changed."
+                            + (isSuperseded(review, journal) || ReviewDocuments.of(review, journal).outsideReport().isPresent() ? " since the decision changed."
                                 : "."))
                     .withRemedy(
                         "Get it signed off, or attach the report that was approved outside Candour."));
@@ -178,9 +209,40 @@ public final class SendingRule {
     return review.stepsSending(template).anyMatch(StepStatus::doneOutside);
   }
 
-  /** Whether a step was recorded without its report, which is now signed off and has yet to go. */
+  /** Whether a step was recorded with no report or an earlier one, and the signed report has yet to go. */
   public static boolean isOwedAgain(
       ReviewStatus review, StepStatus step, List<JournalEntry> journal) {
-    return Gaps.lacksReport(review, step, Journal.of(journal)) && isSignedOff(review, journal);
+    return (Gaps.lacksReport(review, step, Journal.of(journal)) && isSignedOff(review, journal))
+        || hasCorrectionToSend(review, step, journal);
+  }
+
+  /** Whether a step sent a report, and a later version has been signed off but not sent. */
+  public static boolean hasCorrectionToSend(
+      ReviewStatus review, StepStatus step, List<JournalEntry> journal) {
+    if (step.state() != StepStatus.State.MET
+        || step.doneOutside()
+        || !step.step().needsOnlyAnswers()
+        || review.sendingSteps().noneMatch(sending -> sending.step().id().equals(step.step().id()))
+        || !isSignedOff(review, journal)) {
+      return false;
+    }
+    Optional<KnownEntry> first =
+        step.sequence().flatMap(Journal.of(journal)::find).filter(sent -> !Gaps.isWithoutReport(sent));
+    return first.isPresent()
+        && SignedVersion.current(review, journal)
+            .filter(version -> version.sent().isEmpty())
+            .filter(version -> version.signOff().sequence() > first.get().sequence())
+            .isPresent();
+  }
+
+  /** Whether a day on which a step is said to have sent the report is before its sign-off. */
+  public static boolean isBeforeSignOff(
+      ReviewStatus review, String step, LocalDate sent, List<JournalEntry> journal) {
+    return review.type().report().filter(report -> report.sentAt().contains(step)).isPresent()
+        && isSignedOff(review, journal)
+        && !hasOutsideReport(review, journal)
+        && SignedVersion.current(review, journal)
+            .filter(version -> sent.isBefore(version.signedOn()))
+            .isPresent();
   }
 }

@@ -114,7 +114,12 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                         status.assignee().orElseThrow(), signs ? "the signer" : "the author"),
                     (signs ? "Sign off the " : "Make the chair’s changes to the ")
                         + template.nameInSentence(),
-                    SendingRule.dueDate(review, template).map(Task.Due::endOf)));
+                    SendingRule.dueDate(review, template).map(Task.Due::endOf).or(() -> resendingTarget(review))));
+  }
+
+  private Optional<Task.Due> resendingTarget(ReviewStatus review) {
+    ResendingTarget target = new ResendingTarget(caseFile, review);
+    return review.sendingSteps().flatMap(step -> target.of(step).stream()).findFirst();
   }
 
   /** Recording a report as sent does not end the task of preparing and sending it. */

@@ -37,9 +37,9 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
             .since(task, status.step())
             .map(triggered::arisingOn)
             .orElse(triggered);
-    return noticeOnItsWay(task, status.step())
-        .map(sent -> awaitingDelivery(dated, sent))
-        .orElse(dated);
+    Task due =
+        new ResendingTarget(caseFile, review).of(status).map(day -> dated.dueBy(Optional.of(day))).orElse(dated);
+    return noticeOnItsWay(task, status.step()).map(sent -> awaitingDelivery(due, sent)).orElse(due);
   }
 
   /**

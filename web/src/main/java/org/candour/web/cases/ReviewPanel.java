@@ -228,6 +228,10 @@ public record ReviewPanel(
 
   private static Optional<String> when(StepStatus step) {
     Optional<String> date = step.knownDate().map(EventTime::displayText);
+    if (step.result().firstMet().isPresent()) {
+      String first = step.result().firstMet().get().displayText();
+      return date.map(latest -> first + ". A corrected version was signed off on " + latest + ".");
+    }
     return step.doneOutside()
         ? Optional.of(date.orElse(Provenance.NO_DATE) + ". " + Provenance.LABEL + ".")
         : date;

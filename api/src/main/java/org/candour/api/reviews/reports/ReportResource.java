@@ -59,13 +59,14 @@ public class ReportResource extends AbstractResource {
   @GET
   @Path("comments")
   public ReportCommentsResponse comments(@QueryParam("version") @Nullable String version) {
+    return ReportCommentsResponse.of(found(reportService.comments(user(), reference, review, number(version))));
+  }
+
+  private static Optional<Integer> number(@Nullable String version) {
     if (version != null && !version.matches("[0-9]{1,9}")) {
       throw InvalidRequestException.of("version", "“version” must be a whole number.");
     }
-    return ReportCommentsResponse.of(
-        found(
-            reportService.comments(
-                user(), reference, review, Optional.ofNullable(version).map(Integer::valueOf))));
+    return Optional.ofNullable(version).map(Integer::valueOf);
   }
 
   /**
@@ -88,20 +89,19 @@ public class ReportResource extends AbstractResource {
   @Path("word")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response word() {
-    return DownloadResponses.word(paper());
+  public Response word(@QueryParam("version") @Nullable String version) { return DownloadResponses.word(paper(version));
   }
 
   @GET
   @Path("pdf")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response pdf() {
-    return DownloadResponses.pdf(paper());
+  public Response pdf(@QueryParam("version") @Nullable String version) { return DownloadResponses.pdf(paper(version));
   }
 
-  private GeneratedPaper paper() {
-    return found(reportService.paper(user(), reference, review));
+  private GeneratedPaper paper(@Nullable String version) {
+    Optional<Integer> signed = number(version);
+    return found(signed.isPresent() ? reportService.signedPaper(user(), reference, review, signed.get()) : reportService.paper(user(), reference, review));
   }
 
   /**

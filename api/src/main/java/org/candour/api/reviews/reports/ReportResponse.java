@@ -1,5 +1,6 @@
 package org.candour.api.reviews.reports;
 
+import org.candour.engine.reports.SignedVersion;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -38,8 +39,23 @@ public record ReportResponse(
     List<String> uncheckedSections,
     long recordVersion,
     List<String> emptySections,
-    long unansweredComments)
+    long unansweredComments,
+    List<VersionResponse> signedVersions)
     implements JsonResponse {
+
+  /** A version that was signed off. */
+  public record VersionResponse(
+      int version, String signedOffBy, LocalDate signedOffOn, Optional<LocalDate> sentOn, boolean sentBeforeSignOff) {
+
+    static VersionResponse of(SignedVersion signed, ReportView report) {
+      return new VersionResponse(
+          signed.number(),
+          report.nameOf(signed.signOff().metadata().by().person()),
+          signed.signedOn(),
+          signed.sentOn(),
+          signed.wasSentBeforeSignOff());
+    }
+  }
 
   /** A person who can be asked to sign the report off. */
   public record SignerResponse(String person, String name, Optional<LocalDate> awayUntil) {}
@@ -140,7 +156,8 @@ public record ReportResponse(
         report.unchecked().sections(),
         report.unchecked().recordVersion(),
         report.emptySections().stream().map(ReportSection::id).toList(),
-        report.comments().unanswered());
+        report.comments().unanswered(),
+ report.signedVersions().stream().map(signed -> VersionResponse.of(signed, report)).toList());
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {

@@ -114,12 +114,15 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
         text.passages());
   }
 
+  /** A save that came after this version is no part of it. */
   private String savedOn(String box) {
+    long lastEdit = material.status().edits().values().stream().mapToLong(JournalEntry::sequence).max().orElse(0);
     return material.record().view().history().stream()
         .filter(
             entry ->
                 entry.event() instanceof ReportEvent event
                     && event.review().equals(material.record().review().review()))
+        .filter(entry -> entry.sequence() <= lastEdit)
         .filter(entry -> ReportBoxIds.savedBy(entry.event()).anyMatch(box::equals))
         .reduce((earlier, later) -> later)
         .map(NarrativeReader::day)

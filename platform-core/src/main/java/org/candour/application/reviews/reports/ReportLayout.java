@@ -22,6 +22,7 @@ enum ReportLayout {
   private static final int FIRST_CONCISE = 4;
   private static final int FIRST_READING_EVERY_TIME = 6;
   private static final int FIRST_CREDITING_ORGANISATIONS = 6;
+ private static final int FIRST_PLAIN = 6;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {
@@ -56,6 +57,14 @@ enum ReportLayout {
   /** Whether it credits a referral to the organisation that sent it, rather than its category. */
   static boolean creditsOrganisations(ReportStatus status) {
     return number(status) >= FIRST_CREDITING_ORGANISATIONS;
+  }
+
+  /**
+   * Whether it is worded for its recipient alone: with labels in place of questions, with no empty
+   * sections, and with the reasons and the account always on page 1.
+   */
+  static boolean isPlain(ReportStatus status) {
+    return number(status) >= FIRST_PLAIN;
   }
 
   /** Whether the table of subjects alone says which of them died. */

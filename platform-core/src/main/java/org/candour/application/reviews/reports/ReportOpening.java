@@ -12,13 +12,15 @@ import org.candour.domain.time.LondonTime;
  * @param subtitle its recipient and references
  * @param summary the decision and the summary; empty for a version submitted before layout 5
  * @param signOff who signed it off, by the name that they had then
+ * @param earlier the sign-offs of the sent versions that it replaces
  */
 public record ReportOpening(
-    String subtitle, List<Passage> summary, Optional<ReportView.Act> signOff) {
+    String subtitle, List<Passage> summary, Optional<ReportView.Act> signOff, List<ReportView.Act> earlier) {
   static final String DRAFT = "Draft: not signed off";
 
   public ReportOpening {
     summary = List.copyOf(summary);
+ earlier = List.copyOf(earlier);
   }
 
   /** Returns the summary followed by the sign-off, or nothing if the report has no such page. */
@@ -37,10 +39,16 @@ public record ReportOpening(
                         + LondonTime.format(LondonTime.dayOf(act.at()))
                         + ".")
             .orElse(DRAFT);
+    List<Passage> signatures = new ArrayList<>(List.of(new Passage.Words(sentence)));
+    for (ReportView.Act act : earlier) {
+      signatures.add(
+          new Passage.Words(
+              "It replaces the version that " + act.name() + " signed off on " + LondonTime.format(LondonTime.dayOf(act.at())) + "."));
+    }
     List<Passage> passages = new ArrayList<>(summary);
     passages.add(
         new Passage.Labelled(
-            List.of(Passage.Labelled.Row.named("Sign-off", new Passage.Words(sentence)))));
+            List.of(new Passage.Labelled.Row("Sign-off", true, "", signatures))));
     return passages;
   }
 }

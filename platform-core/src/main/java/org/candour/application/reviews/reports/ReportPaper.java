@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.engine.reports.ReportStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,20 @@ final class ReportPaper {
   private ReportPaper() {}
 
   static GeneratedPaper of(ReportView report, Letterhead letterhead) {
+    return of(report, report.template().name(), letterhead);
+  }
+
+  /** Lays out a signed version, with its number in the name of the file. */
+  static GeneratedPaper ofVersion(ReportView report, int version, Letterhead letterhead) {
+    return of(report, report.template().name() + " version " + version, letterhead);
+  }
+
+  private static GeneratedPaper of(ReportView report, String fileName, Letterhead letterhead) {
     if (!report.status().hasSummaryPage()) {
-      return inEarlierLayout(report, letterhead);
+      return inEarlierLayout(report, fileName, letterhead);
     }
     List<Passage> passages = new ArrayList<>(report.opening().passages());
-    if (!report.unchecked().sections().isEmpty()) {
-      passages.add(new Passage.Note(UNCHECKED));
+    if (!report.unchecked().sections().isEmpty() && isLatest(report)) { passages.add(new Passage.Note(UNCHECKED));
     }
     for (ReportSection section : report.sections()) {
       passages.add(new Passage.Heading(section.heading()));
@@ -45,13 +54,18 @@ final class ReportPaper {
         template.name(),
         SectionedDocument.SENSITIVE,
         FittedTables.in(passages),
-        DocumentNames.of(view, report.review(), template.name()) + (signed ? "" : " (draft)"),
+        DocumentNames.of(view, report.review(), fileName) + (signed ? "" : " (draft)"),
         Optional.of(letterhead),
         List.of(),
         Optional.of(signed ? style : style.asDraft(ReportOpening.DRAFT)));
   }
 
-  private static GeneratedPaper inEarlierLayout(ReportView report, Letterhead letterhead) {
+  /** Text that is waiting to be checked is no part of a version that has been replaced. */
+  private static boolean isLatest(ReportView report) {
+    return report.status().equals(ReportStatus.of(report.review().review(), report.caseView().history()));
+  }
+
+  private static GeneratedPaper inEarlierLayout(ReportView report, String fileName, Letterhead letterhead) {
     boolean signed = report.signOff().isPresent();
     List<SectionedDocument.Section> sections =
         new ArrayList<>(report.sections().stream().map(ReportSection::printed).toList());
@@ -71,7 +85,7 @@ final class ReportPaper {
             sections)
         .toPaper(
             SectionedDocument.SENSITIVE,
-            DocumentNames.of(report.caseView(), report.review(), name),
+            DocumentNames.of(report.caseView(), report.review(), fileName),
             !signed,
             letterhead);
   }

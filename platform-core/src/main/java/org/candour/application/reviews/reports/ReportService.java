@@ -76,6 +76,21 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
+   * Returns a version for printing as it was signed off, less anything that has since been erased or
+   * restricted. Empty if there is no such version.
+   *
+   * @param version the number of a {@link SignedVersion}
+   */
+  public Optional<GeneratedPaper> signedPaper(TenantUser user, String reference, String review, int version) {
+    return read(
+        user,
+        reference,
+        review,
+        Optional.of(version),
+        (request, report) -> ReportPaper.ofVersion(report, version, LetterheadService.printed(request)));
+  }
+
+  /**
    * Returns {@link ReportView#coveredQuestions()}. It shows none of the report's content, so it is
    * not logged as reading the report.
    */
@@ -96,6 +111,15 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
       String reference,
       String review,
       BiFunction<RequestContext, ReportView, T> result) {
+    return read(user, reference, review, Optional.empty(), result);
+  }
+
+  private <T> Optional<T> read(
+      TenantUser user,
+      String reference,
+      String review,
+      Optional<Integer> version,
+      BiFunction<RequestContext, ReportView, T> result) {
     return queries
         .<Map.Entry<String, T>>ofCase(
             user,
@@ -103,9 +127,7 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
             reference,
             (request, opened) ->
                 new ReportViewBuilder(request, opened)
-                    .of(review)
-                    .map(
-                        report ->
+                    .of(review, version).map(report ->
                             Map.entry(report.template().name(), result.apply(request, report))),
             (request, row, shown) -> request.logPaper(shown.getKey(), row.id()))
         .map(Map.Entry::getValue);

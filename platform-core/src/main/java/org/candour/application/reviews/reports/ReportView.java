@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.engine.reports.SignedVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -275,6 +276,11 @@ public record ReportView(
   /** Returns the sequence number that identifies the submitted version. */
   public Optional<Long> submission() {
     return status.fixedVersion().map(JournalEntry::sequence);
+  }
+
+  /** Returns every version that has been signed off, oldest first. */
+  public List<SignedVersion> signedVersions() {
+    return SignedVersion.all(review, caseView.history());
   }
 
   public Optional<Act> signOff() {

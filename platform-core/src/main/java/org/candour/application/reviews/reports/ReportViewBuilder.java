@@ -1,5 +1,6 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.engine.reports.SignedVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +56,34 @@ record ReportViewBuilder(
 
   /** Empty if the review has no report, or the caller may not read it. */
   Optional<ReportView> of(String reviewId) {
+    return of(reviewId, Optional.empty());
+  }
+
+  /**
+   * The same, as it stood when one of its versions was signed off. Empty if there is no such version.
+   *
+   * @param version the number of a {@link SignedVersion}; empty for the report as it is now
+   */
+  Optional<ReportView> of(String reviewId, Optional<Integer> version) {
     CaseView view = new CaseViewBuilder(request).ofCase(opened);
     return view.assessment()
         .review(reviewId)
         .filter(review -> ReportView.isAvailable(view, review))
-        .map(review -> build(view, review, review.type().report().orElseThrow()));
+        .flatMap(review -> status(view, review, version).map(status -> build(view, review, status)));
   }
 
-  private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
-    ReportStatus status = ReportStatus.of(review.review(), view.history());
+  private static Optional<ReportStatus> status(CaseView view, ReviewStatus review, Optional<Integer> version) {
+    if (version.isEmpty()) {
+      return Optional.of(ReportStatus.of(review.review(), view.history()));
+    }
+    return SignedVersion.all(review, view.history()).stream()
+        .filter(signed -> signed.number() == version.get())
+        .findFirst()
+        .map(signed -> signed.status(view.history()));
+  }
+
+  private ReportView build(CaseView view, ReviewStatus review, ReportStatus status) {
+    ReportTemplate template = review.type().report().orElseThrow();
     ReportTextChecks checks = new ReportTextChecks(opened.caseFile(), review);
     UncheckedText unchecked = new UncheckedText(checks.outstanding(), checks.recordVersion());
     CaseView named =
@@ -93,7 +113,8 @@ record ReportViewBuilder(
             status
                 .response()
                 .filter(entry -> status.state() == ReportStatus.State.SIGNED_OFF)
-                .map(entry -> signature(view, status, entry))),
+                .map(entry -> signature(view, status, entry)),
+            earlierSignOffs(view, review, status)),
         withPrintGaps(shown.sections(), template, status, view),
         ReportStatus.isDecided(review, template),
         !shown.readsAs(current) || SendingRule.isSuperseded(review, view.history()),
@@ -139,6 +160,16 @@ record ReportViewBuilder(
                     LetterheadService.texts(request),
                     Stream.of(template.name(), template.recipient(), signer))));
     return checked;
+  }
+
+  /** Returns the sign-offs of the versions that were sent before this one. */
+  private List<ReportView.Act> earlierSignOffs(CaseView view, ReviewStatus review, ReportStatus status) {
+    long fixed = status.fixedVersion().map(JournalEntry::sequence).orElse(Long.MAX_VALUE);
+    List<JournalEntry> before = view.history().stream().filter(entry -> entry.sequence() < fixed).toList();
+    return SignedVersion.all(review, before).stream()
+        .filter(version -> ReportLayout.isPlain(status) && version.sent().isPresent())
+        .map(version -> signature(view, status, version.signOff()))
+        .toList();
   }
 
   /** Earlier layouts keep the capacity that was recorded. */

@@ -1,5 +1,7 @@
 package org.candour.application.reviews.reports;
 
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
@@ -111,7 +113,79 @@ class SendingRuleTest {
   @Test
   void needs_a_new_sign_off_once_the_decision_is_retaken(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
-    long decision = at.signOff().review().step("what-next").orElseThrow().sequence().orElseThrow();
+    at.signOff();
+    retakeDecision(at);
+
+    assertThat(send(at, NOW)).asString().contains("since the decision changed");
+    assertThat(ReportSending.of(at.view("manager"))).isEmpty();
+    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
+
+    at.signOff();
+    done(send(at, NOW));
+  }
+
+  @Test
+  void needs_a_new_attachment_once_the_decision_is_retaken(TestStore db) throws IOException {
+    ReportFixture at = ReportFixture.on(db);
+    done(attach(at, STEP, DECLARED));
+    retakeDecision(at);
+
+    assertThat(send(at, NOW)).asString().contains("since the decision changed");
+    done(send(at, NOW.reportedAt(new AtInstant(at.decided().at().now()))));
+    assertThat(at.gaps()).containsExactly(Gaps.WITHOUT_REPORT);
+
+    done(attach(at, STEP, DECLARED));
+    assertThat(at.gaps()).isEmpty();
+  }
+
+  @Test
+  void again_after_a_correction_keeps_the_first_sending(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+    done(send(at, NOW));
+    Optional<Long> first = at.view("manager").review().step(STEP).orElseThrow().sequence();
+    assertThat(ReportSending.of(at.view("manager"))).isEmpty();
+
+    done(at.save("manager", "analysis", "Changed.", at.view("manager").status().revision("analysis")));
+    assertThat(send(at, NOW)).isInstanceOf(Outcome.Refused.class);
+    at.signOff();
+    assertThat(ReportSending.of(at.view("manager"))).isPresent();
+    done(send(at, NOW));
+
+    assertThat(send(at, NOW)).asString().contains("already been recorded");
+    assertThat(at.view("manager").review().step(STEP).orElseThrow().sequence()).isEqualTo(first);
+    assertThat(at.gaps()).isEmpty();
+  }
+
+  @Test
+  void leaves_each_signed_version_to_be_downloaded_as_it_was(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+    done(send(at, NOW));
+    List<Passage> sent = at.paper("manager").passages();
+    done(at.save("manager", "analysis", "On reflection.", at.view("manager").status().revision("analysis")));
+    done(at.save("manager", "facts", "A later account.", 0));
+
+    assertThat(at.paper("manager").toString()).contains("On reflection.");
+    assertThat(version(at, "manager", 1).orElseThrow().passages()).isEqualTo(sent);
+    assertThat(version(at, "manager", 2)).isEmpty();
+    assertThat(version(at, "stranger", 1)).isEmpty();
+
+    at.signOff();
+    assertThat(version(at, "manager", 1).orElseThrow().passages()).isEqualTo(sent);
+    assertThat(version(at, "manager", 2).orElseThrow().toString())
+        .contains("A later account.", "It replaces the version that director signed off on 19 January 2026.");
+    assertThat(at.view("manager").signedVersions())
+        .extracting(signed -> signed.sent().isPresent())
+        .containsExactly(true, false);
+  }
+
+  private static Optional<GeneratedPaper> version(ReportFixture at, String person, int number) {
+    return at.casework().reports().signedPaper(at.user(person), at.decided().reference(), REVIEW, number);
+  }
+
+  private static void retakeDecision(ReportFixture at) {
+    long decision = at.view("manager").review().step("what-next").orElseThrow().sequence().orElseThrow();
     Sitting sitting =
         Journal.of(at.caseView().history())
             .find(decision)
@@ -143,13 +217,6 @@ class SendingRuleTest {
             Map.of("reasons", new Value.Text("It was serious.")),
             sitting.votes(),
             Optional.empty()));
-
-    assertThat(send(at, NOW)).asString().contains("since the decision changed");
-    assertThat(ReportSending.of(at.view("manager"))).isEmpty();
-    assertThat(tasks(at)).containsExactly(Task.Kind.PREPARE_REPORT);
-
-    at.signOff();
-    done(send(at, NOW));
   }
 
   private static boolean isOffered(ReportFixture at) {

@@ -1,5 +1,8 @@
 package org.candour.web.cases.overview;
 
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.reports.SignedVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +84,8 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .forEach(step -> completion(step, outdated.contains(step)).ifPresent(details::add));
     if (wasSentUnsigned(review, view)) {
       details.add("The chair has not signed off the report in Candour.");
+    } else if (hasChangedSinceSent(review, view)) {
+      details.add("The report has been changed since it was sent.");
     }
     if (!outcome.awaiting().isEmpty()) {
       details.add(
@@ -108,9 +113,16 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     return links.isEmpty() ? "" : links.get(0).href();
   }
 
+  private static boolean hasChangedSinceSent(ReviewStatus review, CaseView view) {
+    return ReportView.isAvailable(view, review)
+        && SignedVersion.all(review, view.history()).stream().anyMatch(version -> version.sent().isPresent())
+        && SignedVersion.current(review, view.history()).flatMap(SignedVersion::sent).isEmpty();
+  }
+
   private static boolean wasSentUnsigned(ReviewStatus review, CaseView view) {
     return review.sendingSteps().anyMatch(step -> step.met().isPresent() && !step.doneOutside())
-        && !SendingRule.isMet(review, view.history())
+        && ReviewDocuments.of(review, view.history()).outsideReport().isEmpty()
+        && SignedVersion.all(review, view.history()).stream().allMatch(version -> version.sent().isEmpty())
         && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }
 

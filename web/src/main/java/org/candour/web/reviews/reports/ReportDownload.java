@@ -1,5 +1,8 @@
 package org.candour.web.reviews.reports;
 
+import org.candour.web.common.form.QuestionControls;
+import org.jspecify.annotations.Nullable;
+import jakarta.ws.rs.QueryParam;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
@@ -13,8 +16,14 @@ public class ReportDownload extends SectionedDownload {
 
   @Inject ReportService reportService;
 
+  /** The number of a signed version. Without it, the report is downloaded as it is now. */
+  @QueryParam("version")
+  @Nullable String version;
+
   @Override
   protected Optional<GeneratedPaper> paper() {
-    return reportService.paper(user(), reference, review);
+    return version == null
+        ? reportService.paper(user(), reference, review)
+        : reportService.signedPaper(user(), reference, review, QuestionControls.numberOrZero(version));
   }
 }

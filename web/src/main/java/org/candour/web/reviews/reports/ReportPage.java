@@ -1,5 +1,8 @@
 package org.candour.web.reviews.reports;
 
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.engine.reports.SignedVersion;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.sections.SectionGap;
@@ -42,8 +45,8 @@ public record ReportPage(
     String subtitle,
     List<PassageView> opening,
     List<Section> sections,
-    String actionsHref,
-    String letterheadHref) {
+    List<SignedVersionRow> versions,
+ String actionsHref, String letterheadHref) {
 
   /** What the page offers. */
   enum Stage {
@@ -91,7 +94,8 @@ public record ReportPage(
                         PassageView.of(section.printed()),
                         section.gaps()))
             .toList(),
-        ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
+        SignedVersionRow.all(report, summary.href()),
+ ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
             ? summary.href() + "/actions"
             : "",
         view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
@@ -109,14 +113,20 @@ public record ReportPage(
 
   /** What was sent before this version existed was something else. */
   private static String sentOn(ReportView report) {
+    List<JournalEntry> history = report.caseView().history();
+    if (report.state() == ReportStatus.State.SIGNED_OFF) {
+      Optional<LocalDate> sent = SignedVersion.current(report.review(), history).flatMap(SignedVersion::sentOn);
+      if (sent.isPresent()) {
+        return LondonTime.format(sent.get());
+      }
+    } else if (!report.signedVersions().isEmpty()) {
+      return ""; // the list of versions says which was sent
+    }
     long version = report.status().response().map(JournalEntry::sequence).orElse(0L);
-    Journal journal = Journal.of(report.caseView().history());
-    return report.template().sentAt().stream()
-        .flatMap(id -> report.review().step(id).stream())
-        .filter(
-            step ->
-                step.sequence().orElse(0L) > version
-                    && !Gaps.lacksReport(report.review(), step, journal))
+    return report
+        .review()
+        .stepsSending(report.template())
+        .filter(step -> step.sequence().orElse(0L) > version && !Gaps.lacksReport(report.review(), step, Journal.of(history)))
         .flatMap(step -> step.met().stream())
         .findFirst()
         .map(when -> LondonTime.format(when.day()))

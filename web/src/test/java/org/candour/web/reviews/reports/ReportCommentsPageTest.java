@@ -69,7 +69,7 @@ class ReportCommentsPageTest {
         review,
         review.type().report().orElseThrow(),
         ReportStatus.of(review.review(), history),
-        new ReportOpening("", List.of(), Optional.empty()),
+        new ReportOpening("", List.of(), Optional.empty(), List.of()),
         List.of(),
         true,
         false,

@@ -54,7 +54,7 @@ class SendingFormTest {
             review,
             template,
             status,
-            new ReportOpening("", List.of(), Optional.empty()),
+            new ReportOpening("", List.of(), Optional.empty(), List.of()),
             List.of(),
             true,
             false,

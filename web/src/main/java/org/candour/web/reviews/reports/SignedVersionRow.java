@@ -1,0 +1,40 @@
+package org.candour.web.reviews.reports;
+
+import java.util.Comparator;
+import org.candour.web.common.Link;
+import java.util.List;
+import org.candour.domain.time.LondonTime;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.engine.reports.SignedVersion;
+/**
+ * View model of one signed version of a report, with its downloads.
+ *
+ * @param description who signed it off and when, and when it was sent
+ */
+public record SignedVersionRow(String name, String description, List<Link> downloads) {
+
+  /** Returns the versions, newest first. */
+  static List<SignedVersionRow> all(ReportView report, String reportHref) {
+    return report.signedVersions().stream()
+        .sorted(Comparator.comparing(SignedVersion::number).reversed())
+        .map(version -> of(report, version, reportHref))
+        .toList();
+  }
+
+  private static SignedVersionRow of(ReportView report, SignedVersion version, String reportHref) {
+    String name = "Version " + version.number();
+    String query = "?version=" + version.number();
+    return new SignedVersionRow(
+        name,
+        "Signed off by "
+            + report.nameOf(version.signOff().metadata().by().person())
+            + " on "
+            + LondonTime.format(version.signedOn())
+            + "."
+            + version.sentOn().map(day -> " Sent on " + LondonTime.format(day) + ".").orElse("")
+            + (version.wasSentBeforeSignOff() ? " That date is before the sign-off." : ""),
+        List.of(
+            Link.to(name + " (Word)", reportHref + "/download/word" + query),
+            Link.to(name + " (PDF)", reportHref + "/download/pdf" + query)));
+  }
+}
