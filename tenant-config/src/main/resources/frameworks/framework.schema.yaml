@@ -5402,6 +5402,16 @@ $defs:
         description: The ids of facts, and of questions that are asked up to the decision. Page 1 gives their answers in this order.
         $ref: '#/$defs/texts'
         examples: ['[abuse, national-review]']
+      labels:
+        title: What does the report print in place of a question?
+        description: A short label for each fact or question, by its id. Without one, the report may print the question.
+        type: object
+        minProperties: 1
+        propertyNames:
+          $ref: '#/$defs/id'
+        additionalProperties:
+          $ref: '#/$defs/text'
+        examples: ['{ national-review: National review }']
       signed off by:
         title: Who signs it off?
         x-names: [posts, chairs]

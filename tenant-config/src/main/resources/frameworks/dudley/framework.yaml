@@ -10,6 +10,7 @@ to be reviewed by: 2021-04-30
 changes: >-
   Ninth version.
   A referral can give an NHS number.
+  The report to the national Panel prints short labels in place of questions.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -838,6 +839,17 @@ reviews:
       sent at: template-to-panel
       key events in: what-happened
       summary: [abuse, national-review]
+      labels:
+        looked-after: Looked after by a local authority
+        facts-reviewed: Facts of the case
+        immediate-danger: Immediate action needed
+        immediate-action: Immediate action
+        basic-facts: What agencies knew
+        learning-spread: Learning, and how it will be shared
+        alternative-considered: Alternative learning review
+        improvement-potential: Potential to improve safeguarding
+        national-review: National review
+        agencies-missing: Agencies that did not take part
       sections:
         case-details:
           name: Case details

@@ -1062,6 +1062,23 @@ reviews:
       sent at: outcome-to-panel
       key events in: what-happened
       summary: [abuse, long-term-impairment, national-review]
+      labels:
+        looked-after: Looked after by a local authority
+        long-term-impairment: Long-term impairment
+        case-facts: What happened
+        summary-learning: Learning identified by agencies
+        learning: Learning identified
+        summary-action: Action taken by agencies
+        action-taken: Action taken
+        summary-recommendations: Action recommended by agencies
+        recommendations: Further action recommended
+        learning-spread: How the learning will be shared
+        other-reviews: Link to an adult review or a domestic homicide review
+        more-learning: Potential for further learning
+        why-no-more-learning: Why there is no further learning
+        national-review: National review needed
+        national-review-reasons: Reasons for this view
+        agencies-missing: Agencies that did not take part
       sections:
         case-details:
           name: Case details

@@ -10,6 +10,7 @@ to be reviewed by: 2025-10-01
 changes: >-
   Ninth version.
   A referral can give an NHS number.
+  The report to the national Panel prints short labels in place of questions.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   In a domestic homicide review, sending the report to the Home Office and recording its reply are separate steps. The Home Office is told of the decision, the Domestic Abuse Commissioner is sent the report, and the report can have a summary.
   The notice about the rapid review log no longer says that the log was sent.
@@ -1613,6 +1614,13 @@ reviews:
       sent at: national-panel-outcome
       key events in: what-happened
       summary: [abuse, national-review]
+      labels:
+        looked-after: Looked after by a local authority
+        good-practice: Good practice
+        immediate-learning: Immediate learning
+        more-learning: Potential for further learning
+        why-complete: Why there is no further learning
+        national-review: National review
       sections:
         case-details:
           name: Case details

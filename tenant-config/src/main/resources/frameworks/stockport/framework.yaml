@@ -9,6 +9,7 @@ to be reviewed by: 2016-04-15
 changes: >-
   Ninth version.
   A referral can give an NHS number.
+  The report to the national Panel prints short labels in place of questions.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -1077,6 +1078,14 @@ reviews:
       sent at: [ofsted-and-panel-told, no-review-submitted]
       key events in: what-happened
       summary: [incident-kind]
+      labels:
+        family: Family and household
+        reason: Why a review was requested
+        good-practice: Good practice
+        significant-learning: Potential for multi-agency learning
+        new-learning: Potential for new learning
+        proportionate-response: Proportionate response
+        issues: Issues for the review
       signed off by: board-chair
       sections:
         case-details:

@@ -628,6 +628,9 @@ reviews:
       sent at: outcome-sent
       key events in: what-happened
       summary: [abuse]
+      labels:
+        looked-after: Looked after by a local authority
+        learnt: Learning, and how it will be shared
       sections:
         case-details:
           name: Case details

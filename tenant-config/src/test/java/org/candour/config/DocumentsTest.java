@@ -1,15 +1,12 @@
 package org.candour.config;
 
-import java.time.LocalDate;
-import org.candour.domain.time.OnDate;
-import org.candour.engine.reports.ReportSignOff;
-import org.candour.engine.assessment.StepDeadline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.config.DraftingCase.PLAIN;
 import static org.candour.config.DraftingCase.attached;
 import static org.candour.config.DraftingCase.decided;
 import static org.candour.config.DraftingCase.done;
 
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.config.error.FrameworkError;
@@ -19,8 +16,11 @@ import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.PolicyGap;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.reports.ReportSignOff;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -284,7 +284,7 @@ class DemoContentTest {
   @Test
   void a_letter_gives_the_outcome_of_the_referral_and_not_a_later_decision() {
     assertThat(letterToReferrer(MANAGER, reference("Dennis Harcourt")))
-        .contains("this outcome: Safeguarding Adult Review.");
+        .contains(" a Safeguarding Adult Review.");
   }
 
   @Test

@@ -101,7 +101,7 @@ class ReportPaperTest {
             "Alternative learning review",
             "Decided by the Rapid Review Group on 1 June 2026.",
             "The themes were reviewed last year",
-            "Is a national review needed?",
+            "National review needed",
             "Marcus Adair, aged 15, was seriously harmed.",
             "was stabbed near his placement",
             "Review who decides on a move.",

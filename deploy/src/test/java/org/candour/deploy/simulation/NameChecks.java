@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.candour.application.Casework;
@@ -214,7 +215,13 @@ final class NameChecks {
     String text = letter.toString();
     boolean told =
         ReviewOutcome.of(whole)
-            .filter(outcome -> text.contains("this outcome: " + outcome.label()))
+            .filter(
+                outcome ->
+                    Pattern.compile(
+                            "(?i)(to carry out an? |we recommended an? |, was “)"
+                                + Pattern.quote(outcome.label()))
+                        .matcher(text)
+                        .find())
             .isPresent();
     boolean asked =
         text.contains("What we need from you")

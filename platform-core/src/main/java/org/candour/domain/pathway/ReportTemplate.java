@@ -1,6 +1,9 @@
 package org.candour.domain.pathway;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.rule.Sentence;
 
@@ -15,6 +18,7 @@ import org.candour.domain.rule.Sentence;
  * @param signer who signs it off; empty for the chair of the meeting that decided
  * @param keyEventsIn the section that the framework says lists the key events
  * @param summary the ids of further facts and questions whose answers go on page 1, in order
+ * @param labels what the report prints beside an answer in place of its question, by its id
  * @param guessedKeyEventsIn the section that lists the key events if the framework names none
  */
 public record ReportTemplate(
@@ -27,6 +31,7 @@ public record ReportTemplate(
     Optional<Owner> signer,
     Optional<String> keyEventsIn,
     List<String> summary,
+    Map<String, String> labels,
     List<Section> sections,
     Optional<String> guessedKeyEventsIn) {
 
@@ -34,6 +39,7 @@ public record ReportTemplate(
     decisions = List.copyOf(decisions);
     sentAt = List.copyOf(sentAt);
     summary = List.copyOf(summary);
+    labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     sections = List.copyOf(sections);
   }
 

@@ -1,6 +1,5 @@
 package org.candour.engine.assessment;
 
-import org.candour.engine.documents.Gaps;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
@@ -27,7 +27,9 @@ record DutyStatusReader(
     if (step.owner() instanceof Owner.ByAgency each && !review.isDoneOutside(step.id())) {
       return all(step, asked(step, each));
     }
-    return firstSending(step).or(() -> review.last(step.id(), StepDone.class)).map(
+    return firstSending(step)
+        .or(() -> review.last(step.id(), StepDone.class))
+        .map(
             done -> {
               Optional<String> answer = ((StepDone) done.event()).answer();
               boolean closed =

@@ -1,13 +1,14 @@
 package org.candour.engine.assessment;
 
-import org.candour.domain.journal.FileEvent;
-import org.candour.engine.validation.Journal;
-import org.candour.engine.validation.KnownEntry;
 import java.util.List;
 import java.util.Optional;
-import org.candour.engine.documents.ReviewDocuments;
+import org.candour.domain.journal.FileEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
 /**
  * Finds the first sign-off of a document that was then corrected and signed off again. It decides
  * whether the step was on time, so that putting a mistake right does not make the work late.
@@ -45,7 +46,8 @@ record FirstSignOff(ReviewType type, ReviewJournalIndex review, Journal journal)
   private boolean hasNewVersionBetween(KnownEntry first, KnownEntry second) {
     return journal
         .active()
-        .filter(known -> known.sequence() > first.sequence() && known.sequence() < second.sequence())
+        .filter(
+            known -> known.sequence() > first.sequence() && known.sequence() < second.sequence())
         .anyMatch(
             known ->
                 known.event() instanceof FileEvent.FileAttached file

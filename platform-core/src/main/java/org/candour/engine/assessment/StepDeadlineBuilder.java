@@ -427,7 +427,8 @@ record StepDeadlineBuilder(
             Optional.empty()),
         before,
         message + missed.map(day -> " " + StepDeadline.missedText(day)).orElse(""),
-        state(status, limit, before, isRunning(status, limit, calculated)), status.firstMet());
+        state(status, limit, before, isRunning(status, limit, calculated)),
+        status.firstMet());
   }
 
   /**
@@ -449,7 +450,9 @@ record StepDeadlineBuilder(
   private StepDeadline.State state(
       StepStatus status, TimeLimit limit, Optional<Instant> before, boolean runs) {
     if (done(status)) {
-      return status.firstMet().isPresent() && before.isPresent() && !status.firstMet().get().start().isBefore(before.get())
+      return status.firstMet().isPresent()
+              && before.isPresent()
+              && !status.firstMet().get().start().isBefore(before.get())
           ? StepDeadline.State.MET_LATE
           : StepDeadline.State.MET;
     }

@@ -101,7 +101,8 @@ public record StepStatus(
    * @param fellShort whether a step for each person is finished without having taken place with
    *     them all
    * @param origin the earlier review's step that met it, without its outcome
-   * @param firstMet when it first signed off a document that was then corrected and signed off again
+   * @param firstMet when it first signed off a document that was then corrected and signed off
+   *     again
    */
   public record Result(
       Optional<String> outcome,
@@ -153,11 +154,13 @@ public record StepStatus(
     }
 
     public Result withOrigin(Optional<StepStatus> other) {
-      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, other, firstMet);
+      return new Result(
+          outcome, outcomeLabel, sequence, met, provenance, fellShort, other, firstMet);
     }
 
     Result firstMetAt(EventTime when) {
-      return new Result(outcome, outcomeLabel, sequence, met, provenance, fellShort, origin, Optional.of(when));
+      return new Result(
+          outcome, outcomeLabel, sequence, met, provenance, fellShort, origin, Optional.of(when));
     }
   }
 
@@ -258,7 +261,9 @@ public record StepStatus(
     return result.outcomeLabel();
   }
 
-  /** Returns the time that decides whether it was met late: that of the first of several sign-offs. */
+  /**
+   * Returns the time that decides whether it was met late: that of the first of several sign-offs.
+   */
   public Optional<EventTime> firstMet() {
     return result.firstMet().isPresent() ? result.firstMet() : met();
   }

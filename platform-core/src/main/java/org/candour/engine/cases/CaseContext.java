@@ -1,6 +1,5 @@
 package org.candour.engine.cases;
 
-import org.candour.engine.reports.SendingRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,6 +25,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.UnknownIds;

@@ -59,8 +59,15 @@ record ReportValidator(
     context
         .assessment()
         .review(key.review())
-        .filter(review -> SendingRule.isBeforeSignOff(review, key.step(), context.happened().day(), context.caseFile().journal()))
-        .ifPresent(review -> result.note(Optional.empty(), "The date on which the report was sent is before its sign-off."));
+        .filter(
+            review ->
+                SendingRule.isBeforeSignOff(
+                    review, key.step(), context.happened().day(), context.caseFile().journal()))
+        .ifPresent(
+            review ->
+                result.note(
+                    Optional.empty(),
+                    "The date on which the report was sent is before its sign-off."));
   }
 
   private void validate(ReportEvent event) {

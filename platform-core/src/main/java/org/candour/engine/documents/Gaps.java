@@ -1,6 +1,5 @@
 package org.candour.engine.documents;
 
-import org.candour.engine.reports.SendingRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,6 +29,7 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.protections.WarnedAddresses;
+import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -244,7 +244,10 @@ public final class Gaps {
         && !step.doneOutside()
         && ReviewDocuments.of(review, journal)
             .outsideReport()
-            .filter(report -> report.sequence() > sent.get().sequence() || !SendingRule.isForEarlierDecision(report, review, journal))
+            .filter(
+                report ->
+                    report.sequence() > sent.get().sequence()
+                        || !SendingRule.isForEarlierDecision(report, review, journal))
             .isEmpty()
         && (step.step().needsOnlyAnswers()
             || journal

@@ -62,7 +62,9 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
   /** Returns the latest attached report that was approved outside the service. */
   public Optional<DocumentVersion> outsideReport() {
     return versions().stream()
-        .filter(version -> version.document().equals(ReviewDocument.OUTSIDE_REPORT) && !version.isErased())
+        .filter(
+            version ->
+                version.document().equals(ReviewDocument.OUTSIDE_REPORT) && !version.isErased())
         .reduce((earlier, later) -> later);
   }
 

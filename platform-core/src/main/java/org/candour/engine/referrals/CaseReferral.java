@@ -8,7 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.domain.body.Agency;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.body.Register;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
@@ -122,6 +124,24 @@ public record CaseReferral(
         .filter(name -> isUnderPolicyAgency() && !Organisation.isSameName(name, listed))
         .map(name -> name + " (" + listed + ")")
         .orElse(listed);
+  }
+
+  /**
+   * Names the organisation alone, as it is listed, or its agency if the reader sees no other name.
+   */
+  public String sender(Register register) {
+    Optional<String> organisation =
+        Referrer.detail(answers, Referrer.ORGANISATION)
+            .filter(name -> agency.isEmpty() || isUnderPolicyAgency());
+    return organisation
+        .map(
+            name ->
+                register.agencies().stream()
+                    .map(Agency::name)
+                    .filter(listed -> Organisation.isSameName(name, listed))
+                    .findFirst()
+                    .orElse(name))
+        .orElseGet(() -> agency.isEmpty() ? Referrer.UNLISTED : register.agencyName(agency));
   }
 
   private boolean isUnderPolicyAgency() {

@@ -20,7 +20,10 @@ import org.candour.engine.assessment.StepStatus;
 public final class ReportSignOff {
   private ReportSignOff() {}
 
-  /** Returns the day of the last sign-off, ignoring those of a corrected version. Empty until every one has been given. */
+  /**
+   * Returns the day of the last sign-off, ignoring those of a corrected version. Empty until every
+   * one has been given.
+   */
   public static Optional<LocalDate> day(ReviewType type, List<StepStatus> steps) {
     List<StepStatus> signOffs = ofReport(type, steps);
     return signOffs.stream().allMatch(ReportSignOff::wasGiven)

@@ -1,8 +1,5 @@
 package org.candour.engine.reports;
 
-import org.candour.engine.documents.DocumentVersion;
-import org.candour.engine.validation.KnownEntry;
-import org.candour.engine.assessment.ReviewJournalIndex;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
@@ -21,18 +18,24 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
 
 /** The rule, in every framework, that a report is approved before it is sent. */
 public final class SendingRule {
   private SendingRule() {}
 
-  /** Whether a report of the decisions that now stand is signed off, or was approved elsewhere and is attached. */
+  /**
+   * Whether a report of the decisions that now stand is signed off, or was approved elsewhere and
+   * is attached.
+   */
   public static boolean isMet(ReviewStatus review, List<JournalEntry> journal) {
     return isSignedOff(review, journal) || hasOutsideReport(review, journal);
   }
@@ -51,16 +54,22 @@ public final class SendingRule {
     return review.type().report().stream()
         .flatMap(template -> template.decisions().stream())
         .flatMap(id -> review.step(id).stream())
-        .filter(step -> wasTakenBefore(attached, new ReviewStepKey(review.review(), step.step().id()), journal))
+        .filter(
+            step ->
+                wasTakenBefore(
+                    attached, new ReviewStepKey(review.review(), step.step().id()), journal))
         .anyMatch(
             step ->
                 !step.isDone()
                     || step.sequence()
-                        .filter(decided -> decided > attached || wasReplacedAt(attached, decided, journal))
+                        .filter(
+                            decided ->
+                                decided > attached || wasReplacedAt(attached, decided, journal))
                         .isPresent());
   }
 
-  private static boolean wasTakenBefore(long sequence, ReviewStepKey step, List<JournalEntry> journal) {
+  private static boolean wasTakenBefore(
+      long sequence, ReviewStepKey step, List<JournalEntry> journal) {
     return journal.stream()
         .filter(entry -> entry.sequence() < sequence)
         .anyMatch(entry -> ReviewJournalIndex.completedBy(entry.event()).equals(Optional.of(step)));
@@ -115,7 +124,11 @@ public final class SendingRule {
                         "The "
                             + report.nameInSentence()
                             + " has not been signed off"
-                            + (isSuperseded(review, journal) || ReviewDocuments.of(review, journal).outsideReport().isPresent() ? " since the decision changed."
+                            + (isSuperseded(review, journal)
+                                    || ReviewDocuments.of(review, journal)
+                                        .outsideReport()
+                                        .isPresent()
+                                ? " since the decision changed."
                                 : "."))
                     .withRemedy(
                         "Get it signed off, or attach the report that was approved outside Candour."));
@@ -209,7 +222,10 @@ public final class SendingRule {
     return review.stepsSending(template).anyMatch(StepStatus::doneOutside);
   }
 
-  /** Whether a step was recorded with no report or an earlier one, and the signed report has yet to go. */
+  /**
+   * Whether a step was recorded with no report or an earlier one, and the signed report has yet to
+   * go.
+   */
   public static boolean isOwedAgain(
       ReviewStatus review, StepStatus step, List<JournalEntry> journal) {
     return (Gaps.lacksReport(review, step, Journal.of(journal)) && isSignedOff(review, journal))
@@ -227,7 +243,9 @@ public final class SendingRule {
       return false;
     }
     Optional<KnownEntry> first =
-        step.sequence().flatMap(Journal.of(journal)::find).filter(sent -> !Gaps.isWithoutReport(sent));
+        step.sequence()
+            .flatMap(Journal.of(journal)::find)
+            .filter(sent -> !Gaps.isWithoutReport(sent));
     return first.isPresent()
         && SignedVersion.current(review, journal)
             .filter(version -> version.sent().isEmpty())

@@ -1,22 +1,23 @@
 package org.candour.engine.reports;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
-import org.candour.domain.time.EventTime;
+import java.util.List;
+import java.util.Optional;
 import org.candour.domain.journal.FileEvent;
-import org.candour.engine.documents.Gaps;
-import org.candour.engine.validation.Journal;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.engine.validation.KnownEntry;
-import java.util.List;
-import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
-import java.util.Optional;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.validation.Journal;
+import org.candour.engine.validation.KnownEntry;
+
 /**
  * A version of a review's report that was signed off, whether or not it has since been changed.
  *
@@ -31,7 +32,8 @@ public record SignedVersion(int number, JournalEntry signOff, Optional<EventTime
     for (JournalEntry entry : journal) {
       if (entry.event() instanceof ReportEvent.ReportSignedOff signed
           && signed.review().equals(review.review())) {
-        versions.add(new SignedVersion(versions.size() + 1, entry, sending(review, entry, journal)));
+        versions.add(
+            new SignedVersion(versions.size() + 1, entry, sending(review, entry, journal)));
       }
     }
     return versions;
@@ -57,7 +59,8 @@ public record SignedVersion(int number, JournalEntry signOff, Optional<EventTime
         .filter(
             known ->
                 ReviewJournalIndex.completedBy(known.event())
-                    .filter(key -> key.review().equals(review.review()) && steps.contains(key.step()))
+                    .filter(
+                        key -> key.review().equals(review.review()) && steps.contains(key.step()))
                     .isPresent())
         .findFirst()
         .map(KnownEntry::happened);
@@ -66,7 +69,9 @@ public record SignedVersion(int number, JournalEntry signOff, Optional<EventTime
   private static boolean replacesReport(JournalEvent event, String review) {
     if (event instanceof FileEvent.FileAttached file) {
       return file.review().equals(Optional.of(review))
-          && file.document().filter(of -> of.id().equals(ReviewDocument.OUTSIDE_REPORT)).isPresent();
+          && file.document()
+              .filter(of -> of.id().equals(ReviewDocument.OUTSIDE_REPORT))
+              .isPresent();
     }
     return event instanceof ReportEvent change
         && change.review().equals(review)

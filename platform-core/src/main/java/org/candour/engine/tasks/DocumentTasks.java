@@ -114,7 +114,9 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                         status.assignee().orElseThrow(), signs ? "the signer" : "the author"),
                     (signs ? "Sign off the " : "Make the chair’s changes to the ")
                         + template.nameInSentence(),
-                    SendingRule.dueDate(review, template).map(Task.Due::endOf).or(() -> resendingTarget(review))));
+                    SendingRule.dueDate(review, template)
+                        .map(Task.Due::endOf)
+                        .or(() -> resendingTarget(review))));
   }
 
   private Optional<Task.Due> resendingTarget(ReviewStatus review) {

@@ -1,12 +1,13 @@
 package org.candour.engine.tasks;
 
-import org.candour.engine.assessment.CaseFile;
-import org.candour.domain.time.EventTime;
 import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
 import java.util.Optional;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+
 /**
  * Dates the work of sending a report again after its decision was made again. The policy's deadline
  * was met by the first sending, so this is a target, and is never counted as late.

@@ -38,7 +38,10 @@ record TaskHistory(CaseFile caseFile, Assessment assessment, ReviewStatus review
             .map(triggered::arisingOn)
             .orElse(triggered);
     Task due =
-        new ResendingTarget(caseFile, review).of(status).map(day -> dated.dueBy(Optional.of(day))).orElse(dated);
+        new ResendingTarget(caseFile, review)
+            .of(status)
+            .map(day -> dated.dueBy(Optional.of(day)))
+            .orElse(dated);
     return noticeOnItsWay(task, status.step()).map(sent -> awaitingDelivery(due, sent)).orElse(due);
   }
 

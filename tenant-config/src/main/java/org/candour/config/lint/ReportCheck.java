@@ -61,6 +61,7 @@ final class ReportCheck implements SemanticChecks.Check {
         found.in("key events in"),
         "section of the report called");
     unknown(report.summary(), answers::contains, found.in("summary"), question);
+    unknown(List.copyOf(report.labels().keySet()), answers::contains, found.in("labels"), question);
     for (ReportTemplate.Section section : report.sections()) {
       unknown(
           section.answers(),

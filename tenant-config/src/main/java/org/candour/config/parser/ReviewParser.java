@@ -139,6 +139,7 @@ public record ReviewParser(FrameworkParseContext context) {
         section.optionalText("signed off by").map(owners::owner),
         section.optionalString("key events in"),
         section.strings("summary"),
+        section.entries("labels", node -> section.text(node).map(YamlNode.Text::text).orElse("")),
         sections,
         UndeclaredMeanings.keyEventsSection(sections));
   }

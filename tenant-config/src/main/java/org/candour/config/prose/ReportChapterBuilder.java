@@ -80,6 +80,20 @@ record ReportChapterBuilder(
           .forKey("summary")
           .addStatement(rule, "Summary", "Page 1 also answers " + Sentence.and(questions) + ".");
     }
+    if (!report.labels().isEmpty()) {
+      clauses
+          .forKey("labels")
+          .addStatement(
+              rule,
+              "Labels",
+              "It prints these labels in place of questions:",
+              report.labels().entrySet().stream()
+                  .map(
+                      label ->
+                          RuleDescription.of(
+                              "“" + label.getValue() + "” for " + question(label.getKey()) + "."))
+                  .toList());
+    }
     clauses
         .forKey("sections")
         .addStatement(

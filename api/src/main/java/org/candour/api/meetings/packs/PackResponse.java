@@ -117,9 +117,33 @@ public record PackResponse(
         .toList();
   }
 
-  private static FrontSectionResponse section(String heading, List<Passage> passages) {
-    return new FrontSectionResponse(
-        nonEmpty(heading), passages.stream().flatMap(PackResponse::lines).toList());
+  static FrontSectionResponse section(String heading, List<Passage> passages) {
+    List<FrontLineResponse> lines = new ArrayList<>();
+    for (int index = 0; index < passages.size(); index++) {
+      if (passages.get(index) instanceof Passage.Verdict verdict) {
+        lines.add(summary(verdict, passages.subList(index + 1, passages.size())));
+      } else {
+        lines(passages.get(index)).forEach(lines::add);
+      }
+    }
+    return new FrontSectionResponse(nonEmpty(heading), lines);
+  }
+
+  /** With several subjects, what happened to each follows in sentences or a table. */
+  private static FrontLineResponse summary(Passage.Verdict verdict, List<Passage> following) {
+    Stream<String> each =
+        following.stream()
+            .takeWhile(
+                passage -> passage instanceof Passage.Words || passage instanceof Passage.Table)
+            .flatMap(
+                passage ->
+                    passage instanceof Passage.Table table
+                        ? table.rows().stream().map(row -> String.join(", ", row))
+                        : PlainPassages.texts(passage));
+    String text =
+        Stream.concat(Stream.of((verdict.text() + " " + verdict.detail()).strip()), each)
+            .collect(Collectors.joining("\n"));
+    return new FrontLineResponse("Summary", text, false);
   }
 
   private static Stream<FrontLineResponse> lines(Passage passage) {
@@ -127,9 +151,7 @@ public record PackResponse(
       return panel.passages().stream().flatMap(PackResponse::lines);
     }
     if (passage instanceof Passage.Verdict verdict) {
-      return Stream.of(
-          new FrontLineResponse(
-              "Summary", (verdict.text() + " " + verdict.detail()).strip(), false));
+      return Stream.of(summary(verdict, List.of()));
     }
     if (!(passage instanceof Passage.Labelled labelled)) {
       return Stream.empty();

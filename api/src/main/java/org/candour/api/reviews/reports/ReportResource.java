@@ -59,7 +59,8 @@ public class ReportResource extends AbstractResource {
   @GET
   @Path("comments")
   public ReportCommentsResponse comments(@QueryParam("version") @Nullable String version) {
-    return ReportCommentsResponse.of(found(reportService.comments(user(), reference, review, number(version))));
+    return ReportCommentsResponse.of(
+        found(reportService.comments(user(), reference, review, number(version))));
   }
 
   private static Optional<Integer> number(@Nullable String version) {
@@ -89,19 +90,24 @@ public class ReportResource extends AbstractResource {
   @Path("word")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response word(@QueryParam("version") @Nullable String version) { return DownloadResponses.word(paper(version));
+  public Response word(@QueryParam("version") @Nullable String version) {
+    return DownloadResponses.word(paper(version));
   }
 
   @GET
   @Path("pdf")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response pdf(@QueryParam("version") @Nullable String version) { return DownloadResponses.pdf(paper(version));
+  public Response pdf(@QueryParam("version") @Nullable String version) {
+    return DownloadResponses.pdf(paper(version));
   }
 
   private GeneratedPaper paper(@Nullable String version) {
     Optional<Integer> signed = number(version);
-    return found(signed.isPresent() ? reportService.signedPaper(user(), reference, review, signed.get()) : reportService.paper(user(), reference, review));
+    return found(
+        signed.isPresent()
+            ? reportService.signedPaper(user(), reference, review, signed.get())
+            : reportService.paper(user(), reference, review));
   }
 
   /**

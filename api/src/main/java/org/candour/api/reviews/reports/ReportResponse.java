@@ -1,6 +1,5 @@
 package org.candour.api.reviews.reports;
 
-import org.candour.engine.reports.SignedVersion;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.reports.ReportStatus;
+import org.candour.engine.reports.SignedVersion;
 
 /** A review's report as visible to the caller. */
 public record ReportResponse(
@@ -45,7 +45,11 @@ public record ReportResponse(
 
   /** A version that was signed off. */
   public record VersionResponse(
-      int version, String signedOffBy, LocalDate signedOffOn, Optional<LocalDate> sentOn, boolean sentBeforeSignOff) {
+      int version,
+      String signedOffBy,
+      LocalDate signedOffOn,
+      Optional<LocalDate> sentOn,
+      boolean sentBeforeSignOff) {
 
     static VersionResponse of(SignedVersion signed, ReportView report) {
       return new VersionResponse(
@@ -157,7 +161,9 @@ public record ReportResponse(
         report.unchecked().recordVersion(),
         report.emptySections().stream().map(ReportSection::id).toList(),
         report.comments().unanswered(),
- report.signedVersions().stream().map(signed -> VersionResponse.of(signed, report)).toList());
+        report.signedVersions().stream()
+            .map(signed -> VersionResponse.of(signed, report))
+            .toList());
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {

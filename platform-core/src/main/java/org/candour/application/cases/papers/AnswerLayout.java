@@ -6,6 +6,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.cases.returns.AnswerPassages;
 import org.candour.document.write.pdf.FittedTables;
 import org.candour.document.write.pdf.Passage;
@@ -23,8 +25,10 @@ import org.candour.engine.reports.ReviewAnswer;
  * Lays out answers by their type and length, never by their id. Nothing is cut or reworded.
  *
  * @param unsafe the words to withhold from every answer
+ * @param labels gives the label that this paper prints in place of a question, if it has one
  */
-public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
+public record AnswerLayout(
+    DeclaredMeanings meanings, RestrictedWords unsafe, Function<Field, Optional<String>> labels) {
 
   /** The most characters in an answer that shares a row with others. */
   private static final int LONGEST_FACT = 40;
@@ -35,6 +39,10 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
           Meaning.PRESENT_SAFETY, "Safety",
           Meaning.PROCEEDINGS, "Parallel proceedings",
           Meaning.INVOLVEMENT, "Involvement");
+
+  public AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
+    this(meanings, unsafe, question -> Optional.empty());
+  }
 
   /** Returns the short answers, a decision's points and then the longer answers. */
   public List<Passage> passages(List<PaperAnswer> answers) {
@@ -67,12 +75,17 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
   /** Returns an answer beside its question, with its source and date in the margin. */
   public Passage.Labelled.Row row(PaperAnswer answer) {
     String label = label(answer.question());
-    boolean fixed = FIXED_LABELS.containsValue(label);
+    boolean fixed =
+        FIXED_LABELS.containsValue(label) || labels.apply(answer.question()).isPresent();
     return new Passage.Labelled.Row(label, fixed, note(answer), body(answer));
   }
 
-  /** Returns an answer's question, or the fixed label of one of the four meanings that have one. */
+  /** Returns the paper's label for a question, or that of its meaning, or else the question. */
   public String label(Field question) {
+    Optional<String> own = labels.apply(question);
+    if (own.isPresent()) {
+      return own.get();
+    }
     // A yes, a no or a date means nothing without its question.
     return question.kind().is(Meaning.Shape.TEXT)
         ? FIXED_LABELS.getOrDefault(meanings.of(question), question.label())
@@ -137,7 +150,7 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
   private Passage.Facts.Fact fact(PaperAnswer answer) {
     String text = unsafe.withholdFrom(answer.text());
     return new Passage.Facts.Fact(
-        answer.question().label(),
+        labels.apply(answer.question()).orElse(answer.question().label()),
         answer.question().kind().isDate() ? LondonTime.shorten(text) : text);
   }
 
@@ -155,7 +168,7 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
     return ordered;
   }
 
-  private static Passage.Table table(List<PaperAnswer> points) {
+  private Passage.Table table(List<PaperAnswer> points) {
     return Passage.Table.of(
         "Points considered",
         List.of(
@@ -165,7 +178,7 @@ public record AnswerLayout(DeclaredMeanings meanings, RestrictedWords unsafe) {
             .map(
                 point ->
                     TableLayout.Row.of(
-                        TableLayout.Cell.of(point.question().label()),
+                        TableLayout.Cell.of(label(point.question())),
                         point.value().open().equals(new Value.YesNo(true))
                             ? TableLayout.Cell.bold(point.text())
                             : TableLayout.Cell.of(point.text())))

@@ -47,8 +47,13 @@ public record PaperChronology(
           Chronology.MEANING,
           Chronology.KEY_EVENT);
 
-  /** A row, with the day by which it is sorted. */
-  private record Line(LocalDate day, TableLayout.Row row) {}
+  /**
+   * A row, with the day by which it is sorted.
+   *
+   * @param exact whether that day is known, rather than only its month or year
+   * @param mark how an event on the same day would say it, if it is an incident or a death
+   */
+  private record Line(LocalDate day, boolean exact, TableLayout.Row row, String mark) {}
 
   /**
    * Returns the table for those who will discuss it. The policy's other columns are notes, as is a
@@ -62,16 +67,43 @@ public record PaperChronology(
           .ifPresent(
               day -> agencies.computeIfAbsent(day, key -> new TreeSet<>()).add(event.agencyName()));
     }
-    return table(name, events, event -> notes(event, agencies));
+    return table(name, events, lines(events, event -> notes(event, agencies)));
   }
 
   /** Returns the four columns alone, for a report. */
   public Passage.Table withoutNotes(String name, List<ChronologyEvent> events) {
-    return table(name, events, event -> "");
+    return table(name, events, lines(events, event -> ""));
   }
 
-  private Passage.Table table(
-      String name, List<ChronologyEvent> events, Function<ChronologyEvent, String> notes) {
+  /**
+   * The same, but an incident or death is noted under the date of the row above it, if that is on
+   * the same day. An agency's event may already say what happened.
+   */
+  public Passage.Table withDaysMarked(String name, List<ChronologyEvent> events) {
+    List<Line> lines = new ArrayList<>();
+    for (Line line : lines(events, event -> "")) {
+      int last = lines.size() - 1;
+      if (!line.mark().isEmpty()
+          && line.exact()
+          && last >= 0
+          && lines.get(last).exact()
+          && lines.get(last).day().equals(line.day())) {
+        lines.set(last, noting(lines.get(last), unsafe.withholdFrom(line.mark())));
+      } else {
+        lines.add(line);
+      }
+    }
+    return table(name, events, lines);
+  }
+
+  private static Line noting(Line line, String mark) {
+    List<TableLayout.Cell> cells = new ArrayList<>(line.row().cells());
+    cells.set(0, cells.get(0).withNote((cells.get(0).note() + "\n" + mark).strip()));
+    return new Line(
+        line.day(), true, new TableLayout.Row(line.row().kind(), cells).marked(), line.mark());
+  }
+
+  private List<Line> lines(List<ChronologyEvent> events, Function<ChronologyEvent, String> notes) {
     // The sort is stable, so a birth opens its day, and an incident or death closes it.
     List<Line> lines = new ArrayList<>(births(events));
     events.stream()
@@ -80,6 +112,10 @@ public record PaperChronology(
     lines.addAll(incidents());
     lines.addAll(deaths());
     lines.sort(Comparator.comparing(Line::day));
+    return lines;
+  }
+
+  private Passage.Table table(String name, List<ChronologyEvent> events, List<Line> lines) {
     boolean aged = agedSubject().isPresent();
     return Passage.Table.of(
         name,
@@ -111,11 +147,13 @@ public record PaperChronology(
     String time = unsafe.withholdFrom(event.text(Chronology.TIME));
     return new Line(
         Chronology.day(event.cells()).orElse(LocalDate.MAX),
+        exactDay(event).isPresent(),
         TableLayout.Row.of(
             TableLayout.Cell.of(date).withNote((time + "\n" + age(day)).strip()),
             TableLayout.Cell.of(event.agencyName()),
             TableLayout.Cell.of(unsafe.withholdFrom(event.text(Chronology.EVENT))).withNote(notes),
-            TableLayout.Cell.of(unsafe.withholdFrom(event.text(Chronology.MEANING)))));
+            TableLayout.Cell.of(unsafe.withholdFrom(event.text(Chronology.MEANING)))),
+        "");
   }
 
   private String notes(ChronologyEvent event, Map<LocalDate, Set<String>> agencies) {
@@ -208,7 +246,7 @@ public record PaperChronology(
           those.size() == subjects.all().size()
               ? ""
               : ": " + Sentence.and(those.stream().map(SubjectView::name).toList());
-      lines.add(marked(day, "The incident" + whose));
+      lines.add(marked(day, "The incident" + whose, "Day of the incident" + whose));
     }
     return lines;
   }
@@ -221,7 +259,13 @@ public record PaperChronology(
                     .member()
                     .diedOn()
                     .filter(day -> day.knownDay().isPresent())
-                    .map(day -> marked(day, named(subject, " died", "The death")))
+                    .map(
+                        day ->
+                            marked(
+                                day,
+                                named(subject, " died", "The death"),
+                                "Day of the death"
+                                    + (subjects.all().size() > 1 ? ": " + subject.name() : "")))
                     .stream())
         .toList();
   }
@@ -230,9 +274,9 @@ public record PaperChronology(
     return subject.member().name().isPresent() ? subject.name() + verb : unnamed;
   }
 
-  private Line marked(Value day, String text) {
+  private Line marked(Value day, String text, String mark) {
     Line line = milestone(day, age(day), text);
-    return new Line(line.day(), line.row().marked());
+    return new Line(line.day(), line.exact(), line.row().marked(), mark);
   }
 
   private Line milestone(Value day, String age, String text) {
@@ -240,10 +284,12 @@ public record PaperChronology(
         day.moment().map(when -> LondonTime.formatShort(when.day())).orElse(day.displayText());
     return new Line(
         day.knownDay().orElseThrow().first(),
+        day.moment().isPresent(),
         TableLayout.Row.of(
             TableLayout.Cell.bold(date).withNote(age),
             TableLayout.Cell.of(""),
             TableLayout.Cell.bold(unsafe.withholdFrom(text)),
-            TableLayout.Cell.of("")));
+            TableLayout.Cell.of("")),
+        "");
   }
 }

@@ -90,6 +90,21 @@ public final class DisclosureCheck {
    */
   public List<Matches> search(
       List<String> texts, SearchScope scope, Function<String, Instant> sharedAt) {
+    List<Matches> found = searchAll(texts, scope, sharedAt);
+    if (found.stream().allMatch(matches -> matches.isEmpty() && !matches.restricted())) {
+      return found;
+    }
+    List<String> rest =
+        OwnLetterhead.of(request)
+            .map(letterhead -> texts.stream().map(letterhead::blankIn).toList())
+            .orElse(texts);
+    return rest.equals(texts)
+        ? found
+        : searchAll(rest, scope, text -> sharedAt.apply(texts.get(rest.indexOf(text))));
+  }
+
+  private List<Matches> searchAll(
+      List<String> texts, SearchScope scope, Function<String, Instant> sharedAt) {
     IndexedText whole = new IndexedText(String.join("\n", texts));
     List<Search> searches = new ArrayList<>();
     for (Map<CaseRow, CaseIdentifiers> cases : List.of(scope.own(), scope.linked())) {

@@ -5,8 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.reviews.reports.ReportView;
@@ -67,14 +66,29 @@ public record Addressee(
       // It has no outcome to tell. A report that was written keeps its covering letter.
       return national.filter(covering -> ReportView.isAvailable(view, review));
     }
-    Set<String> agencies = new TreeSet<>(Set.of(review.agency()));
-    agencies.remove(Appointment.NO_AGENCY);
-    review.steps().forEach(step -> agencies.addAll(step.agencies()));
-    return Stream.of(
-            national,
-            referrers(view, review),
-            agencies.stream().map(id -> agency(LetterKind.AGENCY, view, review, id)))
+    Map<String, Addressee> agencies = new TreeMap<>();
+    review.steps().stream()
+        .flatMap(step -> step.agencies().stream())
+        .forEach(id -> agencies.put(id, agency(view, review, id)));
+    String referrer = referringOrganisation(view, review);
+    if (!review.agency().equals(Appointment.NO_AGENCY)
+        && agencies.values().stream().noneMatch(asked -> asked.name().equals(referrer))) {
+      agencies.putIfAbsent(
+          review.agency(), new Addressee(LetterKind.AGENCY, review, review.agency(), referrer));
+    }
+    return Stream.of(national, referrers(view, review), agencies.values().stream())
         .flatMap(addressees -> addressees);
+  }
+
+  /** A school or surgery refers under its category, but a letter is to the organisation. */
+  private static String referringOrganisation(CaseView view, ReviewStatus review) {
+    return view.referrals().all().stream()
+        .filter(
+            referral ->
+                referral.agency().equals(review.agency()) && referral.laterReview().isEmpty())
+        .min(Comparator.comparing(referral -> !referral.opened(review)))
+        .map(referral -> referral.sender(view.framework().register()))
+        .orElseGet(() -> view.referrerName(review));
   }
 
   /** Returns each of the case's referrers once, starting with the review's own. */
@@ -91,7 +105,7 @@ public record Addressee(
                     LetterKind.REFERRER,
                     review,
                     referral.agency(),
-                    referral.from(),
+                    referral.sender(view.framework().register()),
                     Optional.of(referral)))
         .forEachOrdered(addressee -> byName.putIfAbsent(addressee.name(), addressee));
     return byName.isEmpty()
@@ -100,8 +114,8 @@ public record Addressee(
         : byName.values().stream();
   }
 
-  private static Addressee agency(LetterKind kind, CaseView view, ReviewStatus review, String id) {
-    return new Addressee(kind, review, id, view.framework().register().agencyName(id));
+  private static Addressee agency(CaseView view, ReviewStatus review, String id) {
+    return new Addressee(LetterKind.AGENCY, review, id, view.framework().register().agencyName(id));
   }
 
   /**

@@ -14,6 +14,7 @@ import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
@@ -135,7 +136,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   private void coveringLetter(ReportTemplate report, List<Passage> body) {
     String outcome =
-        finalDecision().map(LetterBuilder::outcome).orElse("The decision is not final yet.");
+        finalDecision().map(OutcomeSentence::of).orElse("The decision is not final yet.");
     body.add(
         new Passage.Words(
             "I enclose our "
@@ -166,11 +167,12 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     }
     for (StepStatus decision : decisions()) {
       body.add(new Passage.Heading(decision.step().name()));
-      body.add(new Passage.Words(outcome(decision)));
+      body.add(new Passage.Words(OutcomeSentence.of(decision)));
       List<List<String>> shortAnswers = new ArrayList<>();
       for (ReviewAnswer answer : record.answers(decision)) {
         if (answer.isNarrative()) {
-          body.add(new Passage.Answer(answer.field().label(), answer.text()));
+          boolean reasons = answer.field().means().equals(Optional.of(Meaning.REASONS));
+          body.add(new Passage.Answer(reasons ? "Reasons" : answer.field().label(), answer.text()));
         } else {
           shortAnswers.add(List.of(answer.field().label(), answer.text()));
         }
@@ -225,7 +227,8 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
                 + (decided || requests.isEmpty()
                     ? ""
                     : " The person or their family may be known to your service.")));
-    finalDecision().ifPresent(decision -> body.add(new Passage.Words(outcome(decision))));
+    finalDecision()
+        .ifPresent(decision -> body.add(new Passage.Words(OutcomeSentence.of(decision))));
     List<String> tasks = new ArrayList<>();
     requests.forEach(
         step -> tasks.add(step.step().taskName() + dueDate(step.owedBy(Optional.of(to.agency())))));
@@ -292,24 +295,21 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     body.add(
         new Passage.Words(
             "Thank you for your referral, which we received on " + referralDate() + "."));
-    body.add(
-        new Passage.Words(finalDecision().map(LetterBuilder::outcome).orElse(withoutDecision())));
+    body.add(new Passage.Words(finalDecision().map(OutcomeSentence::of).orElse(withoutDecision())));
     List<String> next =
         review().steps().stream()
             .filter(step -> deadline(step).isPresent())
             .sorted(Comparator.comparing(step -> deadline(step).orElseThrow()))
             .limit(MAX_NEXT_STEPS)
-            .map(step -> nameForReferrer(step.step()) + dueDate(step))
+            .map(step -> step.step().doneName() + dueDate(step))
             .toList();
     if (!next.isEmpty()) {
-      body.add(new Passage.Answer("What happens next", "The partnership’s next steps are:"));
+      body.add(
+          new Passage.Answer(
+              "What happens next",
+              "This letter does not ask you to do anything. We will contact you separately if we need your help. We are working to these dates:"));
       body.add(new Passage.Points(next));
     }
-  }
-
-  /** An agency's task name is addressed to that agency, and would read as a request. */
-  private static String nameForReferrer(Step step) {
-    return step.owner() instanceof Owner.ByAgency ? step.name() : step.taskName();
   }
 
   private String withoutDecision() {
@@ -361,23 +361,5 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     return decisions().stream()
         .filter(step -> reported.isEmpty() || reported.contains(step.step().id()))
         .reduce((earlier, later) -> later);
-  }
-
-  private static String outcome(StepStatus decision) {
-    boolean recommends = decision.step() instanceof Step.Decision step && step.recommends();
-    return "On "
-        + LondonTime.format(decision.met().orElseThrow().day())
-        + (recommends ? ", we recommended" : ", we decided on")
-        + " this outcome: "
-        + Sentence.withFullStop(decision.asMade().outcomeLabel().orElseThrow())
-        + decision.replacement().map(LetterBuilder::replacement).orElse("");
-  }
-
-  private static String replacement(StepStatus answer) {
-    return " On %s, it was replaced with “%s” by %s."
-        .formatted(
-            LondonTime.format(answer.met().orElseThrow().day()),
-            answer.outcomeLabel().orElseThrow(),
-            answer.step().owner().displayText());
   }
 }

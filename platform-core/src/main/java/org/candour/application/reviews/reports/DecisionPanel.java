@@ -47,6 +47,7 @@ record DecisionPanel(ReportMaterial material) {
         .completion(step)
         .map(entry -> DecisionSentence.of(record.view(), step, entry, record::personName))
         .ifPresent(sentence -> passages.add(new Passage.Words(sentence)));
+    new LaterCorrection(material).after(step).ifPresent(passages::add);
     return new Passage.Labelled.Row(step.step().name(), true, "", passages);
   }
 
@@ -71,7 +72,7 @@ record DecisionPanel(ReportMaterial material) {
     return sections.stream()
         .filter(section -> section.shows().contains(ReportTemplate.Listing.DECISION))
         .findFirst()
-        .map(section -> " See section " + (sections.indexOf(section) + 1) + ".")
+        .map(section -> " See " + material.placeOf(section) + ".")
         .orElse("");
   }
 

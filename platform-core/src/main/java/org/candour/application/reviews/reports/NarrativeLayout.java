@@ -2,16 +2,32 @@ package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.pathway.ReportTemplate;
 
 /**
  * Sets narrative beside its questions. A question that agencies answer is a subheading, and the
  * margin names each agency.
  *
  * @param heading the heading above it, which no label repeats
+ * @param soleQuestion whether the heading stands for the only question under it
  */
-record NarrativeLayout(ReportMaterial material, String heading) {
+record NarrativeLayout(ReportMaterial material, String heading, boolean soleQuestion) {
+  private static final String ADDED = "Added by the author";
+
+  static NarrativeLayout onPageOne(ReportMaterial material) {
+    return new NarrativeLayout(material, "", false);
+  }
+
+  static NarrativeLayout under(ReportMaterial material, ReportTemplate.Section section) {
+    return new NarrativeLayout(
+        material,
+        section.name(),
+        material.isPlain() && section.answers().size() == 1 && section.shows().isEmpty());
+  }
 
   List<Passage> passages(List<NarrativePart> parts) {
     List<Passage> passages = new ArrayList<>();
@@ -22,12 +38,19 @@ record NarrativeLayout(ReportMaterial material, String heading) {
             && parts.stream()
                 .flatMap(part -> part.question().stream())
                 .allMatch(question -> material.means(question, Meaning.PRESENT_SAFETY));
-    for (List<NarrativePart> run : runs(parts)) {
+    for (List<NarrativePart> run :
+        runs(material.isPlain() ? withAuthorsWordsMarked(parts) : parts)) {
       NarrativePart first = run.get(0);
-      String label = onlySafety ? "" : label(first);
+      String label = onlySafety || soleQuestion ? "" : label(first);
       if (first.isPlain()) {
-        flush(rows, passages);
-        run.forEach(part -> passages.addAll(part.passages()));
+        for (NarrativePart part : run) {
+          Optional<Passage.Labelled.Row> row = besideSubheading(part.passages());
+          row.ifPresent(rows::add);
+          if (row.isEmpty()) {
+            flush(rows, passages);
+            passages.addAll(part.passages());
+          }
+        }
       } else if (!label.isEmpty() && run.stream().anyMatch(part -> !part.agency().isEmpty())) {
         flush(rows, passages);
         passages.add(new Passage.Subheading(label));
@@ -40,6 +63,54 @@ record NarrativeLayout(ReportMaterial material, String heading) {
     }
     flush(rows, passages);
     return passages;
+  }
+
+  /** Without a note, the author's words would seem to go on from the copy above them. */
+  private List<NarrativePart> withAuthorsWordsMarked(List<NarrativePart> parts) {
+    List<NarrativePart> marked = new ArrayList<>();
+    for (NarrativePart part :
+        parts.stream().flatMap(NarrativeLayout::splitAtSubheadings).toList()) {
+      boolean followsCopy =
+          !marked.isEmpty()
+              && marked.get(marked.size() - 1).isCredited()
+              && part.copied().isEmpty()
+              && part.note().isEmpty()
+              && (part.isPlain()
+                  ? !startsWithSubheading(part.passages())
+                  : label(part).equals(label(marked.get(marked.size() - 1))));
+      marked.add(followsCopy ? NarrativePart.own(part.question(), ADDED, part.passages()) : part);
+    }
+    return marked;
+  }
+
+  private static Stream<NarrativePart> splitAtSubheadings(NarrativePart part) {
+    if (!part.isPlain()) {
+      return Stream.of(part);
+    }
+    List<List<Passage>> pieces = new ArrayList<>();
+    for (Passage passage : part.passages()) {
+      if (pieces.isEmpty() || passage instanceof Passage.Subheading) {
+        pieces.add(new ArrayList<>());
+      }
+      pieces.get(pieces.size() - 1).add(passage);
+    }
+    return pieces.stream().map(part::withPassages);
+  }
+
+  private static boolean startsWithSubheading(List<Passage> passages) {
+    return !passages.isEmpty() && passages.get(0) instanceof Passage.Subheading;
+  }
+
+  /** Sets the author's subheading in the margin, like any label. A table needs the whole width. */
+  private Optional<Passage.Labelled.Row> besideSubheading(List<Passage> passages) {
+    return material.isPlain()
+            && passages.size() > 1
+            && passages.get(0) instanceof Passage.Subheading subheading
+            && passages.stream().noneMatch(Passage.Table.class::isInstance)
+        ? Optional.of(
+            new Passage.Labelled.Row(
+                subheading.text(), true, "", passages.subList(1, passages.size())))
+        : Optional.empty();
   }
 
   /** Groups neighbours that have the same label. */

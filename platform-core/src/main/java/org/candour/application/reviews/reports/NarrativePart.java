@@ -29,6 +29,15 @@ record NarrativePart(
     return new NarrativePart(question, "", note, Optional.empty(), passages);
   }
 
+  NarrativePart withPassages(List<Passage> others) {
+    return new NarrativePart(question, agency, note, copied, others);
+  }
+
+  /** Whether its margin says where its words came from. */
+  boolean isCredited() {
+    return copied.isPresent() && !(agency.isEmpty() && note.isEmpty());
+  }
+
   /** Whether it needs no margin. */
   boolean isPlain() {
     return question.isEmpty() && agency.isEmpty() && note.isEmpty();

@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.papers.AnswerLayout;
 import org.candour.application.common.sections.ReportText;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.Attribution;
 import org.candour.engine.reports.ReportBoxIds;
@@ -72,7 +74,16 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
     return material.means(question, Meaning.ACCOUNT);
   }
 
+  /** A bare “none” is printed as a sentence. */
   private NarrativePart part(Optional<Field> question, SourcedText text) {
+    NarrativePart part = asWritten(question, text);
+    return material.isPlain() && !SuggestedRecommendations.isSomething(text.markdown())
+        ? part.withPassages(
+            List.of(new Passage.Words(Sentence.withFullStop(Sentence.capitalise(text.markdown())))))
+        : part;
+  }
+
+  private NarrativePart asWritten(Optional<Field> question, SourcedText text) {
     if (text.source().isEmpty()) {
       return NarrativePart.own(question, "", text.passages());
     }
@@ -86,8 +97,13 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
     String from = answer.fromAgency() ? "Return" : source.source();
     String date = LondonTime.shorten(source.date());
 
+    JournalEntry edit = material.status().edits().get(section.id());
+    // The source's date would be wrong for what the author has brought up to date.
+    boolean updated = material.isPlain() && present && text.edited();
     List<String> note = new ArrayList<>();
-    if (present) {
+    if (updated && edit != null) {
+      note.add("As at " + day(edit));
+    } else if (present) {
       note.add(
           from
               + (source.isDated() ? ", as at " : ", ")
@@ -96,10 +112,11 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
     } else if (text.quoted()
         || !(answer.fromAgency() || answer.origin() == ReviewAnswer.Origin.DECISION)) {
       note.add(from + ", " + date);
+    } else if (material.isPlain() && isAskedAtSeveralSteps(answer)) {
+      note.add(from);
     }
-    JournalEntry edit = material.status().edits().get(section.id());
     if (text.edited() && edit != null) {
-      note.add("Edited " + day(edit));
+      note.add(updated ? "Updated by the author" : "Edited " + day(edit));
     } else if (present) {
       material
           .lastCheck(section.id())
@@ -114,9 +131,19 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
         text.passages());
   }
 
+  /** Several decisions' answers have the same label, so the margin says whose each is. */
+  private boolean isAskedAtSeveralSteps(ReviewAnswer answer) {
+    return answer.origin() == ReviewAnswer.Origin.DECISION
+        && material.record().answers().to(answer.field().id(), material.template()).count() > 1;
+  }
+
   /** A save that came after this version is no part of it. */
   private String savedOn(String box) {
-    long lastEdit = material.status().edits().values().stream().mapToLong(JournalEntry::sequence).max().orElse(0);
+    long lastEdit =
+        material.status().edits().values().stream()
+            .mapToLong(JournalEntry::sequence)
+            .max()
+            .orElse(0);
     return material.record().view().history().stream()
         .filter(
             entry ->

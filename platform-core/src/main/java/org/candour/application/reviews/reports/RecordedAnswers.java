@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.body.Attendee;
@@ -11,6 +12,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.form.Prefill;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 
@@ -81,8 +83,10 @@ public record RecordedAnswers(
   }
 
   private String decisionMakers() {
+    Set<PersonId> voters = DecisionMakers.deciding(view.framework(), sitting);
     List<Attendee> deciding =
         sitting.present().stream()
+            .filter(attendee -> voters.contains(attendee.person()))
             .filter(
                 attendee ->
                     chairs(attendee)

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.OpeningSentences;
 import org.candour.application.common.sections.ReportText;
@@ -23,7 +24,8 @@ import org.candour.engine.reports.ReviewAnswer;
 
 /**
  * Composes a report whose first page can be read alone. The reasons, the account and the answers
- * that the policy names move there from their sections, unless they are too long for it.
+ * that the policy names move there from their sections. If they are too long for it, it has their
+ * opening.
  */
 final class ReportComposer {
   private static final String WHAT_HAPPENED = "What happened";
@@ -106,7 +108,7 @@ final class ReportComposer {
     return narrative.getOrDefault(section.id(), List.of());
   }
 
-  /** Reasons stay in their section if the author has added to them there. */
+  /** In an earlier layout, reasons stay in their section if the author has added to them there. */
   private List<Passage.Labelled.Row> reasons() {
     List<Passage.Labelled.Row> rows = new ArrayList<>();
     for (ReportSection section : sections) {
@@ -125,7 +127,9 @@ final class ReportComposer {
                               .isPresent())
               .toList();
       boolean addedTo = parts.stream().anyMatch(NarrativePart::isPlain);
-      if (!reasons.isEmpty() && !addedTo && NarrativePart.fitSummary(reasons)) {
+      if (material.isPlain()) {
+        rows.addAll(withAdditions(reasons, section));
+      } else if (!reasons.isEmpty() && !addedTo && NarrativePart.fitSummary(reasons)) {
         parts.removeAll(reasons);
         withReasonsMoved.add(section.id());
         reasons.forEach(
@@ -146,6 +150,63 @@ final class ReportComposer {
     return rows;
   }
 
+  /**
+   * Returns the reasons and what the author has added to them, or as much as page 1 has room for.
+   */
+  private List<Passage.Labelled.Row> withAdditions(
+      List<NarrativePart> reasons, ReportSection section) {
+    List<NarrativePart> all = new ArrayList<>(reasons);
+    narrativeOf(section).stream().filter(NarrativePart::isPlain).forEach(all::add);
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    List<NarrativePart> labelled = withOwnWordsAs(Meaning.REASONS, all);
+    List<Passage> passages;
+    if (NarrativePart.fitSummary(all)) {
+      narrativeOf(section).removeAll(all);
+      withReasonsMoved.add(section.id());
+      passages = NarrativeLayout.onPageOne(material).passages(labelled);
+    } else {
+      passages = extract(labelled, "The reasons are", section);
+    }
+    return rowsOf(passages);
+  }
+
+  private static List<Passage.Labelled.Row> rowsOf(List<Passage> passages) {
+    return passages.stream()
+        .flatMap(
+            passage ->
+                passage instanceof Passage.Labelled labelled
+                    ? labelled.rows().stream()
+                    : Stream.empty())
+        .toList();
+  }
+
+  /** Gives the author's own words the label of the answers that they are among. */
+  private static List<NarrativePart> withOwnWordsAs(Meaning meaning, List<NarrativePart> parts) {
+    Optional<Field> question =
+        Optional.of(Field.ofPersonal("_own", "", FieldKind.NARRATIVE).meaning(meaning));
+    return parts.stream()
+        .map(part -> part.isPlain() ? NarrativePart.own(question, "", part.passages()) : part)
+        .toList();
+  }
+
+  /** Returns the start of what is too long for page 1, and says where the whole of it is. */
+  private List<Passage> extract(List<NarrativePart> parts, String subject, ReportSection section) {
+    Passage pointer =
+        new Passage.Note(
+            subject + " given in full under " + material.placeOf(section.template()) + ".");
+    List<NarrativePart> opening = new ArrayList<>(SummaryExtract.of(parts));
+    if (opening.isEmpty()) {
+      opening.add(NarrativePart.own(parts.get(0).question(), "", List.of(pointer)));
+    } else {
+      NarrativePart last = opening.remove(opening.size() - 1);
+      opening.add(
+          last.withPassages(Stream.concat(last.passages().stream(), Stream.of(pointer)).toList()));
+    }
+    return NarrativeLayout.onPageOne(material).passages(opening);
+  }
+
   /** A decision's answers are repeated in its panel. Any others move to the summary. */
   private List<Passage> furtherAnswers(String id, List<Passage.Labelled.Row> inPanel) {
     List<Passage> passages = new ArrayList<>();
@@ -162,8 +223,10 @@ final class ReportComposer {
       if (parts.isEmpty()) {
         continue;
       }
-      String label = parts.get(0).question().map(Field::label).orElse("");
-      if (!NarrativePart.fitSummary(parts)) {
+      String label = parts.get(0).question().map(material::label).orElse("");
+      if (!NarrativePart.fitSummary(parts) && material.isPlain()) {
+        passages.addAll(extract(parts, "This is", section));
+      } else if (!NarrativePart.fitSummary(parts)) {
         passages.add(
             labelled(
                 Passage.Labelled.Row.asked(
@@ -171,13 +234,18 @@ final class ReportComposer {
                     new Passage.Words("The answer is in section " + section.number() + "."))));
       } else if (isAskedAtDecision(id)
           && parts.stream().allMatch(part -> part.agency().isEmpty())) {
-        parts.forEach(
-            part ->
-                inPanel.add(new Passage.Labelled.Row(label, false, part.note(), part.passages())));
+        inPanel.addAll(
+            material.isPlain()
+                ? rowsOf(NarrativeLayout.onPageOne(material).passages(parts))
+                : parts.stream()
+                    .map(
+                        part ->
+                            new Passage.Labelled.Row(label, false, part.note(), part.passages()))
+                    .toList());
       } else {
         narrativeOf(section).removeAll(parts);
         withAnswersMoved.add(section.id());
-        passages.addAll(new NarrativeLayout(material, "").passages(parts));
+        passages.addAll(NarrativeLayout.onPageOne(material).passages(parts));
       }
     }
     OpeningSentences opening = new OpeningSentences(material.subjects());
@@ -247,6 +315,9 @@ final class ReportComposer {
 
   private List<Passage> accountFrom(ReportSection section) {
     List<NarrativePart> parts = List.copyOf(narrativeOf(section));
+    if (!NarrativePart.fitSummary(parts) && material.isPlain()) {
+      return extract(withOwnWordsAs(Meaning.ACCOUNT, parts), "The account is", section);
+    }
     if (!NarrativePart.fitSummary(parts)) {
       return List.of(
           labelled(
@@ -256,18 +327,10 @@ final class ReportComposer {
     }
     narrativeOf(section).clear();
     withAccountMoved.add(section.id());
-    // The author's own words are labelled as the account too.
-    Optional<Field> account =
-        Optional.of(Field.ofPersonal("_account", "", FieldKind.NARRATIVE).meaning(Meaning.ACCOUNT));
-    return new NarrativeLayout(material, "")
-        .passages(
-            parts.stream()
-                .map(
-                    part -> part.isPlain() ? NarrativePart.own(account, "", part.passages()) : part)
-                .toList());
+    return NarrativeLayout.onPageOne(material).passages(withOwnWordsAs(Meaning.ACCOUNT, parts));
   }
 
-  private static Optional<Passage> repeatedRecommendations(ReportSection section) {
+  private Optional<Passage> repeatedRecommendations(ReportSection section) {
     int count = section.recommendations().size();
     if (count > MOST_REPEATED_RECOMMENDATIONS) {
       return Optional.of(
@@ -275,7 +338,11 @@ final class ReportComposer {
               Passage.Labelled.Row.named(
                   "Recommendations",
                   new Passage.Words(
-                      count + " recommendations are in section " + section.number() + "."))));
+                      count
+                          + " recommendations are "
+                          + (material.isPlain() ? "under " : "in ")
+                          + material.placeOf(section.template())
+                          + "."))));
     }
     return recommendations(section);
   }
@@ -296,7 +363,7 @@ final class ReportComposer {
   private List<Passage> passages(ReportSection section) {
     SectionListing listing = new SectionListing(material, section);
     List<Passage> passages = new ArrayList<>();
-    if (withAccountMoved.contains(section.id())) {
+    if (withAccountMoved.contains(section.id()) && !material.isPlain()) {
       passages.add(new Passage.Note("The account is in the summary on page 1."));
     }
     if (section.template().shows().contains(ReportTemplate.Listing.AGENCIES)) {
@@ -307,10 +374,10 @@ final class ReportComposer {
             this::isInSummary,
             withReasonsMoved.contains(section.id()) ? " The reasons are on page 1." : ""));
     passages.addAll(
-        new NarrativeLayout(material, section.template().name()).passages(narrativeOf(section)));
+        NarrativeLayout.under(material, section.template()).passages(narrativeOf(section)));
     recommendations(section).ifPresent(passages::add);
     passages.addAll(listing.trailing(actions));
-    if (passages.isEmpty()) {
+    if (passages.isEmpty() && !material.isPlain()) {
       boolean moved =
           withAnswersMoved.contains(section.id())
               || material.record().answers().in(section.template(), material.template()).stream()

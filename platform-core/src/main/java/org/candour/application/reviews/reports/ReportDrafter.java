@@ -36,6 +36,7 @@ import org.candour.engine.reports.ReviewAnswer;
  * @param datesEachEvent whether it gives every notice, death and decision, unlike earlier layouts
  * @param datesStatements whether it dates even a lone answer about proceedings, and names no one in
  *     a notice about everyone
+ * @param plain see {@link ReportLayout#isPlain}
  */
 record ReportDrafter(
     ReviewRecord record,
@@ -43,7 +44,8 @@ record ReportDrafter(
     ReportLayout layout,
     boolean tabulatesDeaths,
     boolean datesEachEvent,
-    boolean datesStatements) {
+    boolean datesStatements,
+    boolean plain) {
 
   private static final String NOT_RECORDED = "Not recorded";
 
@@ -366,7 +368,7 @@ record ReportDrafter(
   }
 
   DecisionMakers decisionMakers() {
-    return new DecisionMakers(record, layout);
+    return new DecisionMakers(record, layout, plain);
   }
 
   private List<List<String>> decisions() {

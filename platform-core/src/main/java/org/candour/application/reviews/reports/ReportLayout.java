@@ -22,7 +22,7 @@ enum ReportLayout {
   private static final int FIRST_CONCISE = 4;
   private static final int FIRST_READING_EVERY_TIME = 6;
   private static final int FIRST_CREDITING_ORGANISATIONS = 6;
- private static final int FIRST_PLAIN = 6;
+  private static final int FIRST_PLAIN = 6;
 
   /** Returns the layout of the version that is fixed, or else that of a new draft. */
   static ReportLayout of(ReportStatus status) {

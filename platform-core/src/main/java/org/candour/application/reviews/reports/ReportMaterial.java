@@ -55,7 +55,8 @@ record ReportMaterial(
             ReportLayout.of(status),
             ReportLayout.tabulatesDeaths(status),
             ReportLayout.isConcise(status),
-            status.hasSummaryPage()),
+            status.hasSummaryPage(),
+            ReportLayout.isPlain(status)),
         new SectionTextDrafter(record, template, status),
         new SourcedTextReader(record, template, restricted),
         ReportEvents.of(record, template, status),
@@ -74,7 +75,33 @@ record ReportMaterial(
   }
 
   AnswerLayout layout() {
-    return new AnswerLayout(subjects.meanings(), restricted);
+    return new AnswerLayout(subjects.meanings(), restricted, this::plainLabel);
+  }
+
+  /** See {@link ReportLayout#isPlain}. */
+  boolean isPlain() {
+    return ReportLayout.isPlain(status);
+  }
+
+  /** Returns what page 1 prints beside an answer. Earlier layouts print the question. */
+  String label(Field question) {
+    return isPlain() ? layout().label(question) : question.label();
+  }
+
+  private Optional<String> plainLabel(Field question) {
+    return Optional.ofNullable(template().labels().get(question.id()))
+        .or(() -> Optional.of("Reasons").filter(label -> means(question, Meaning.REASONS)))
+        .filter(label -> isPlain());
+  }
+
+  /**
+   * Names a section. Leaving out the empty ones changes their numbers, so a plain report gives
+   * none.
+   */
+  String placeOf(ReportTemplate.Section section) {
+    return isPlain()
+        ? "“" + section.name() + "”"
+        : "section " + (template().sections().indexOf(section) + 1);
   }
 
   /** Whether a question is declared to have a meaning. A guess does not count. */

@@ -15,12 +15,15 @@ import org.candour.domain.time.LondonTime;
  * @param earlier the sign-offs of the sent versions that it replaces
  */
 public record ReportOpening(
-    String subtitle, List<Passage> summary, Optional<ReportView.Act> signOff, List<ReportView.Act> earlier) {
+    String subtitle,
+    List<Passage> summary,
+    Optional<ReportView.Act> signOff,
+    List<ReportView.Act> earlier) {
   static final String DRAFT = "Draft: not signed off";
 
   public ReportOpening {
     summary = List.copyOf(summary);
- earlier = List.copyOf(earlier);
+    earlier = List.copyOf(earlier);
   }
 
   /** Returns the summary followed by the sign-off, or nothing if the report has no such page. */
@@ -43,12 +46,15 @@ public record ReportOpening(
     for (ReportView.Act act : earlier) {
       signatures.add(
           new Passage.Words(
-              "It replaces the version that " + act.name() + " signed off on " + LondonTime.format(LondonTime.dayOf(act.at())) + "."));
+              "It replaces the version that "
+                  + act.name()
+                  + " signed off on "
+                  + LondonTime.format(LondonTime.dayOf(act.at()))
+                  + "."));
     }
     List<Passage> passages = new ArrayList<>(summary);
     passages.add(
-        new Passage.Labelled(
-            List.of(new Passage.Labelled.Row("Sign-off", true, "", signatures))));
+        new Passage.Labelled(List.of(new Passage.Labelled.Row("Sign-off", true, "", signatures))));
     return passages;
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.engine.reports.ReportStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.ReportStyle;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.reports.ReportStatus;
 
 /** Lays a report out for Word and PDF. */
 final class ReportPaper {
@@ -37,11 +37,14 @@ final class ReportPaper {
       return inEarlierLayout(report, fileName, letterhead);
     }
     List<Passage> passages = new ArrayList<>(report.opening().passages());
-    if (!report.unchecked().sections().isEmpty() && isLatest(report)) { passages.add(new Passage.Note(UNCHECKED));
+    if (!report.unchecked().sections().isEmpty() && isLatest(report)) {
+      passages.add(new Passage.Note(UNCHECKED));
     }
-    for (ReportSection section : report.sections()) {
-      passages.add(new Passage.Heading(section.heading()));
-      passages.addAll(section.passages());
+    for (PrintedSection printed : PrintedSection.of(report.sections())) {
+      if (!printed.isLeftOut()) {
+        passages.add(new Passage.Heading(printed.heading()));
+        passages.addAll(printed.section().passages());
+      }
     }
     ReportTemplate template = report.template();
     CaseView view = report.caseView();
@@ -62,10 +65,13 @@ final class ReportPaper {
 
   /** Text that is waiting to be checked is no part of a version that has been replaced. */
   private static boolean isLatest(ReportView report) {
-    return report.status().equals(ReportStatus.of(report.review().review(), report.caseView().history()));
+    return report
+        .status()
+        .equals(ReportStatus.of(report.review().review(), report.caseView().history()));
   }
 
-  private static GeneratedPaper inEarlierLayout(ReportView report, String fileName, Letterhead letterhead) {
+  private static GeneratedPaper inEarlierLayout(
+      ReportView report, String fileName, Letterhead letterhead) {
     boolean signed = report.signOff().isPresent();
     List<SectionedDocument.Section> sections =
         new ArrayList<>(report.sections().stream().map(ReportSection::printed).toList());

@@ -76,18 +76,20 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
   }
 
   /**
-   * Returns a version for printing as it was signed off, less anything that has since been erased or
-   * restricted. Empty if there is no such version.
+   * Returns a version for printing as it was signed off, less anything that has since been erased
+   * or restricted. Empty if there is no such version.
    *
    * @param version the number of a {@link SignedVersion}
    */
-  public Optional<GeneratedPaper> signedPaper(TenantUser user, String reference, String review, int version) {
+  public Optional<GeneratedPaper> signedPaper(
+      TenantUser user, String reference, String review, int version) {
     return read(
         user,
         reference,
         review,
         Optional.of(version),
-        (request, report) -> ReportPaper.ofVersion(report, version, LetterheadService.printed(request)));
+        (request, report) ->
+            ReportPaper.ofVersion(report, version, LetterheadService.printed(request)));
   }
 
   /**
@@ -127,7 +129,9 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
             reference,
             (request, opened) ->
                 new ReportViewBuilder(request, opened)
-                    .of(review, version).map(report ->
+                    .of(review, version)
+                    .map(
+                        report ->
                             Map.entry(report.template().name(), result.apply(request, report))),
             (request, row, shown) -> request.logPaper(shown.getKey(), row.id()))
         .map(Map.Entry::getValue);

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.engine.reports.SignedVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import org.candour.engine.documents.Comments;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 
 /**
  * A review's report as shown to a reader.

@@ -1,6 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.engine.reports.SignedVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +38,7 @@ import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.ReportContent;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 
 /**
  * Builds a {@link ReportView}. A submitted report is rebuilt from the entries before its
@@ -60,7 +60,8 @@ record ReportViewBuilder(
   }
 
   /**
-   * The same, as it stood when one of its versions was signed off. Empty if there is no such version.
+   * The same, as it stood when one of its versions was signed off. Empty if there is no such
+   * version.
    *
    * @param version the number of a {@link SignedVersion}; empty for the report as it is now
    */
@@ -69,10 +70,12 @@ record ReportViewBuilder(
     return view.assessment()
         .review(reviewId)
         .filter(review -> ReportView.isAvailable(view, review))
-        .flatMap(review -> status(view, review, version).map(status -> build(view, review, status)));
+        .flatMap(
+            review -> status(view, review, version).map(status -> build(view, review, status)));
   }
 
-  private static Optional<ReportStatus> status(CaseView view, ReviewStatus review, Optional<Integer> version) {
+  private static Optional<ReportStatus> status(
+      CaseView view, ReviewStatus review, Optional<Integer> version) {
     if (version.isEmpty()) {
       return Optional.of(ReportStatus.of(review.review(), view.history()));
     }
@@ -163,9 +166,11 @@ record ReportViewBuilder(
   }
 
   /** Returns the sign-offs of the versions that were sent before this one. */
-  private List<ReportView.Act> earlierSignOffs(CaseView view, ReviewStatus review, ReportStatus status) {
+  private List<ReportView.Act> earlierSignOffs(
+      CaseView view, ReviewStatus review, ReportStatus status) {
     long fixed = status.fixedVersion().map(JournalEntry::sequence).orElse(Long.MAX_VALUE);
-    List<JournalEntry> before = view.history().stream().filter(entry -> entry.sequence() < fixed).toList();
+    List<JournalEntry> before =
+        view.history().stream().filter(entry -> entry.sequence() < fixed).toList();
     return SignedVersion.all(review, before).stream()
         .filter(version -> ReportLayout.isPlain(status) && version.sent().isPresent())
         .map(version -> signature(view, status, version.signOff()))

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyEvent;
@@ -48,7 +49,7 @@ public final class ReviewRecord {
   private final Journal journal;
   private final Family family;
   private final ReviewAnswers answers;
-  private final Optional<Directory> directory;
+  private final Function<CaseReferral, String> referrer;
   private final EventOrder eventOrder;
 
   /**
@@ -66,8 +67,12 @@ public final class ReviewRecord {
       boolean wholeCase,
       Optional<Directory> directory,
       EventOrder eventOrder) {
+    this(view, review, lastEntry, wholeCase, referral -> referrer(view, directory, referral), eventOrder);
+  }
+
+  private ReviewRecord(CaseView view, ReviewStatus review, long lastEntry, boolean wholeCase, Function<CaseReferral, String> referrer, EventOrder eventOrder) {
     this.eventOrder = eventOrder;
-    this.directory = directory;
+    this.referrer = referrer;
     this.view = view;
     this.review = review;
     List<JournalEntry> recorded =
@@ -90,7 +95,7 @@ public final class ReviewRecord {
   /** Reads a review as it is now. */
   public static ReviewRecord current(CaseView view, ReviewStatus review) {
     return new ReviewRecord(
-        view, review, Long.MAX_VALUE, true, Optional.empty(), EventOrder.BY_TIME);
+view, review, Long.MAX_VALUE, true, referral -> referral.sender(view.framework().register()), EventOrder.BY_TIME);
   }
 
   EventOrder eventOrder() {
@@ -106,10 +111,11 @@ public final class ReviewRecord {
     if (!answers.wholeCase() || answers.referrals().isEmpty()) {
       return List.of(view.referrerName(review));
     }
-    return answers.referrals().stream().map(this::referrer).distinct().toList();
+    return answers.referrals().stream().map(referrer).distinct().toList();
   }
 
-  private String referrer(CaseReferral referral) {
+  private static String referrer(
+      CaseView view, Optional<Directory> directory, CaseReferral referral) {
     String sender =
         directory
             .flatMap(
@@ -121,7 +127,7 @@ public final class ReviewRecord {
                         referral.answers(),
                         referral.entry().entry().metadata().recorded()))
             .orElse(referral.agency());
-    return sender.isEmpty() ? referral.from() : agencyName(sender);
+    return sender.isEmpty() ? referral.from() : view.framework().register().agencyName(sender);
   }
 
   Journal journal() {
@@ -177,6 +183,14 @@ public final class ReviewRecord {
                             .map(person -> personName(person) + agencyAt(decision, person)))
             .toList();
     return against.isEmpty() ? Optional.empty() : Optional.of(Sentence.and(against));
+  }
+
+  /** Returns why those who voted against a decision did so. */
+  Optional<String> dissentReasons(StepStatus step) {
+    return dissenters(step)
+        .flatMap(names -> answers.completion(step))
+        .map(known -> known.event().answers().get(DecisionEvent.DISSENT))
+        .map(given -> withoutRestricted(given.displayText()));
   }
 
   private String agencyAt(JournalEvent decision, PersonId person) {

@@ -74,9 +74,28 @@ record SectionListing(ReportMaterial material, ReportSection section) {
         case ACTIONS -> {} // they follow the learning that they respond to
       }
     }
-    return Stream.of(before, material.layout().passages(facts, answers), after)
+    return Stream.of(
+            before,
+            material.layout().passages(facts, answers).stream().map(this::besideLabels).toList(),
+            after)
         .flatMap(List::stream)
         .toList();
+  }
+
+  /** Among narrative, a lone fact would sit in the margin with nothing beside it. */
+  private Passage besideLabels(Passage passage) {
+    List<ReportTemplate.Listing> shows = section.template().shows();
+    if (!material.isPlain()
+        || shows.contains(ReportTemplate.Listing.CASE_DETAILS)
+        || shows.contains(ReportTemplate.Listing.FAMILY)
+        || !(passage instanceof Passage.Facts facts)) {
+      return passage;
+    }
+    return new Passage.Labelled(
+        facts.rows().stream()
+            .flatMap(List::stream)
+            .map(fact -> Passage.Labelled.Row.named(fact.label(), new Passage.Words(fact.value())))
+            .toList());
   }
 
   /** Returns the events and actions, which follow the section's text. */
@@ -86,13 +105,10 @@ record SectionListing(ReportMaterial material, ReportSection section) {
       List<ChronologyEvent> events = material.events().printed();
       material.events().note().map(Passage.Note::new).ifPresent(passages::add);
       if (!events.isEmpty()) {
-        passages.add(
+        PaperChronology chronology =
             new PaperChronology(
-                    material.subjects(),
-                    material.record().view().seenSubjects(),
-                    material.restricted(),
-                    material.record().eventOrder())
-                .withoutNotes("Events", events));
+material.subjects(), material.record().view().seenSubjects(), material.restricted(), material.record().eventOrder());
+        passages.add(material.isPlain() ? chronology.withDaysMarked("Events", events) : chronology.withoutNotes("Events", events));
       }
     }
     if (section.template().shows().contains(ReportTemplate.Listing.ACTIONS) && !actions.isEmpty()) {
@@ -155,9 +171,10 @@ record SectionListing(ReportMaterial material, ReportSection section) {
     List<Passage.Labelled.Row> rows = new ArrayList<>();
     for (StepStatus step : decided.stream().flatMap(StepStatus::attributed).toList()) {
       String outcome = Sentence.withFullStop(step.outcomeLabel().orElseThrow());
-      rows.add(
-          Passage.Labelled.Row.named(
-              step.step().name(), new Passage.RunIn(outcome, rows.isEmpty() ? afterOutcome : "")));
+      List<Passage> passages = new ArrayList<>();
+      passages.add(new Passage.RunIn(outcome, rows.isEmpty() ? afterOutcome : ""));
+      new LaterCorrection(material).after(step).ifPresent(passages::add);
+      rows.add(new Passage.Labelled.Row(step.step().name(), true, "", passages));
     }
     decided.stream()
         .flatMap(step -> material.tables().decisionMakers().disagreements(step).stream())

@@ -105,6 +105,32 @@ class PaperChronologyTest {
   }
 
   @Test
+  void notes_an_incident_and_a_death_beside_an_event_of_the_same_day() {
+    SubjectView died =
+        subject(
+            Map.of(
+                "who",
+                text("Ion Reed"),
+                "when",
+                day("2026-12-30"),
+                "lost",
+                YES,
+                "until",
+                day("2026-12-30")));
+
+    assertThat(
+            about(died).withDaysMarked("Events", List.of(event("Police", "2026-12-30", ""))).rows())
+        .containsExactly(
+            List.of(
+                "30 Dec 2026\nDay of the incident\nDay of the death", "Police", "A visit.", ""));
+    assertThat(
+            about(died).withDaysMarked("Events", List.of(event("Police", "2026-12-29", ""))).rows())
+        .containsExactly(
+            List.of("29 Dec 2026", "Police", "A visit.", ""),
+            List.of("30 Dec 2026\nDay of the death", "", "The incident", ""));
+  }
+
+  @Test
   void compares_agencies_on_one_day_and_withholds_restricted_words_from_notes() {
     Passage.Table table =
         about(subject(Map.of()))

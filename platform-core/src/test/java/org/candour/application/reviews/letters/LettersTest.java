@@ -75,7 +75,7 @@ class LettersTest {
               .orElseThrow();
       assertFalse(letter.contains("(ZO)"), letter);
       assertThat(letter)
-          .contains("On 19 January 2026, we decided on this outcome: ")
+          .contains("Our decision, on 19 January 2026, was “")
           .doesNotContain("TO FILL IN");
       assertFalse(letter.contains("Zoë"), letter);
       assertFalse(letter.contains("It was serious."), letter);

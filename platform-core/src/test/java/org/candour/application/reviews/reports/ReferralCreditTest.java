@@ -6,9 +6,11 @@ import static org.candour.application.PanelFixture.done;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Commands;
+import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
+import org.candour.application.reviews.letters.Addressee;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.tenancy.PersonId;
@@ -70,6 +72,17 @@ class ReferralCreditTest {
         .extracting(Passage.Labelled.Row::label)
         .containsOnlyOnce("Mill School")
         .doesNotContain(category);
+
+    CaseView view = at.caseView();
+    assertThat(
+            Contributions.of(ReviewRecord.current(view, at.view("manager").review()), step -> true)
+                .contributed())
+        .containsKey("Mill School")
+        .doesNotContainKey(category);
+    assertThat(Addressee.all(view))
+        .extracting(Addressee::title)
+        .contains("Reply to the referral from Mill School")
+        .noneMatch(title -> title.contains(category));
 
     done(at.save("manager", "analysis", "Nothing was shared.", 0));
     at.check("manager");

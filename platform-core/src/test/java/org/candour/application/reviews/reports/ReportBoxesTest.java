@@ -66,10 +66,10 @@ class ReportBoxesTest {
             Map.of()));
 
     List<Passage> printed = section(at, "facts").passages();
-    assertThat(printed)
-        .hasSize(3)
-        .startsWith(new Passage.Subheading("Ours"))
-        .endsWith(new Passage.Words("Teacher: She was quiet."));
+    assertThat(printed).hasSize(2).startsWith(new Passage.Subheading("Ours"));
+    assertThat(rows(printed).get(1).note()).isEqualTo("Added by the author");
+    assertThat(rows(printed).get(1).passages())
+        .containsExactly(new Passage.Words("Teacher: She was quiet."));
     assertThat(rows(printed).get(0).note()).contains("Referral, ", "Edited ");
     assertThat(rows(printed).get(0).passages())
         .containsExactly(new Passage.Words("A fall downstairs."));

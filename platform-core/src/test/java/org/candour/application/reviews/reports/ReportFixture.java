@@ -57,6 +57,7 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
             Optional.empty(),
             Optional.empty(),
             List.of(),
+            Map.of(),
             List.of(
                 section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
                 section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),

@@ -252,7 +252,7 @@ class ReportQuestionsTest {
   private List<Passage> printedAnswer() {
     assertThat(section().passages()).hasSize(1);
     Passage.Labelled.Row row = ((Passage.Labelled) section().passages().get(0)).rows().get(0);
-    assertThat(row.label()).isEqualTo(section().questions().get(0).label());
+    assertThat(row.label()).as("the heading stands for a section’s only question").isEmpty();
     return row.passages();
   }
 }

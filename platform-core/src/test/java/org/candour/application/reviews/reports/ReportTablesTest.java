@@ -99,12 +99,13 @@ class ReportTablesTest {
             Map.of(DecisionEvent.DISSENT, new Value.Text("Nothing is new.")));
 
     assertThat(rows(new ReportFixture(decided, policy)))
-        .contains(List.of("Who disagreed", "nurse: Nothing is new."));
+        .contains(List.of("Who disagreed", "nurse (Northshire ICB)"),
+            List.of("Reasons for the disagreement", "Nothing is new."));
     assertThat(
             PlainPassages.texts(
                 new ReportFixture(decided, policy).paper("manager").passages().get(0)))
         .as("the panel on page 1")
-        .anyMatch(text -> text.matches("(?s).*nurse \\(.+\\) disagreed\\. See section 5\\..*"))
+        .anyMatch(text -> text.matches("(?s).*nurse \\(.+\\) disagreed\\. See “Decision”\\..*"))
         .noneMatch(text -> text.contains("Quorum"));
     assertThat(
             new ReportFixture(decided, policy)

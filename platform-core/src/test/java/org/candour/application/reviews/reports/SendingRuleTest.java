@@ -1,7 +1,5 @@
 package org.candour.application.reviews.reports;
 
-import org.candour.document.write.pdf.GeneratedPaper;
-import org.candour.document.write.pdf.Passage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
@@ -22,6 +20,8 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.meetings.files.AttachmentService;
+import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -146,7 +146,9 @@ class SendingRuleTest {
     Optional<Long> first = at.view("manager").review().step(STEP).orElseThrow().sequence();
     assertThat(ReportSending.of(at.view("manager"))).isEmpty();
 
-    done(at.save("manager", "analysis", "Changed.", at.view("manager").status().revision("analysis")));
+    done(
+        at.save(
+            "manager", "analysis", "Changed.", at.view("manager").status().revision("analysis")));
     assertThat(send(at, NOW)).isInstanceOf(Outcome.Refused.class);
     at.signOff();
     assertThat(ReportSending.of(at.view("manager"))).isPresent();
@@ -163,7 +165,12 @@ class SendingRuleTest {
     at.signOff();
     done(send(at, NOW));
     List<Passage> sent = at.paper("manager").passages();
-    done(at.save("manager", "analysis", "On reflection.", at.view("manager").status().revision("analysis")));
+    done(
+        at.save(
+            "manager",
+            "analysis",
+            "On reflection.",
+            at.view("manager").status().revision("analysis")));
     done(at.save("manager", "facts", "A later account.", 0));
 
     assertThat(at.paper("manager").toString()).contains("On reflection.");
@@ -174,18 +181,23 @@ class SendingRuleTest {
     at.signOff();
     assertThat(version(at, "manager", 1).orElseThrow().passages()).isEqualTo(sent);
     assertThat(version(at, "manager", 2).orElseThrow().toString())
-        .contains("A later account.", "It replaces the version that director signed off on 19 January 2026.");
+        .contains(
+            "A later account.",
+            "It replaces the version that director signed off on 19 January 2026.");
     assertThat(at.view("manager").signedVersions())
         .extracting(signed -> signed.sent().isPresent())
         .containsExactly(true, false);
   }
 
   private static Optional<GeneratedPaper> version(ReportFixture at, String person, int number) {
-    return at.casework().reports().signedPaper(at.user(person), at.decided().reference(), REVIEW, number);
+    return at.casework()
+        .reports()
+        .signedPaper(at.user(person), at.decided().reference(), REVIEW, number);
   }
 
   private static void retakeDecision(ReportFixture at) {
-    long decision = at.view("manager").review().step("what-next").orElseThrow().sequence().orElseThrow();
+    long decision =
+        at.view("manager").review().step("what-next").orElseThrow().sequence().orElseThrow();
     Sitting sitting =
         Journal.of(at.caseView().history())
             .find(decision)

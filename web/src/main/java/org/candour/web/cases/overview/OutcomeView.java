@@ -1,12 +1,10 @@
 package org.candour.web.cases.overview;
 
-import org.candour.application.reviews.reports.ReportView;
-import org.candour.engine.documents.ReviewDocuments;
-import org.candour.engine.reports.SignedVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.Provenance;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
@@ -14,8 +12,9 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.progress.ReviewOutcome;
-import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 import org.candour.web.cases.DeferralFollowUp;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.cases.HistoryItem;
@@ -115,14 +114,16 @@ public record OutcomeView(String decision, String outcome, List<String> details,
 
   private static boolean hasChangedSinceSent(ReviewStatus review, CaseView view) {
     return ReportView.isAvailable(view, review)
-        && SignedVersion.all(review, view.history()).stream().anyMatch(version -> version.sent().isPresent())
+        && SignedVersion.all(review, view.history()).stream()
+            .anyMatch(version -> version.sent().isPresent())
         && SignedVersion.current(review, view.history()).flatMap(SignedVersion::sent).isEmpty();
   }
 
   private static boolean wasSentUnsigned(ReviewStatus review, CaseView view) {
     return review.sendingSteps().anyMatch(step -> step.met().isPresent() && !step.doneOutside())
         && ReviewDocuments.of(review, view.history()).outsideReport().isEmpty()
-        && SignedVersion.all(review, view.history()).stream().allMatch(version -> version.sent().isEmpty())
+        && SignedVersion.all(review, view.history()).stream()
+            .allMatch(version -> version.sent().isEmpty())
         && ReportSummary.of(view, review).filter(report -> !report.signedOff()).isPresent();
   }
 

@@ -3,6 +3,7 @@ package org.candour.web.reviews.reports;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.reports.PrintedSection;
 import org.candour.application.reviews.reports.ReportCommentsView;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.CommentEvent;
@@ -52,15 +53,9 @@ public record ReportCommentsPage(
         copy.map(ReportCommentsView.Copy::subtitle).orElse(""),
         PassageView.of(copy.map(ReportCommentsView.Copy::opening).orElse(List.of())),
         copy.stream()
-            .flatMap(shown -> shown.sections().stream())
-            .map(
-                section ->
-                    new ReportPage.Section(
-                        section.id(),
-                        section.heading(),
-                        "",
-                        PassageView.of(section.printed()),
-                        List.of()))
+            .flatMap(shown -> PrintedSection.of(shown.sections()).stream())
+            .filter(printed -> !printed.isLeftOut())
+            .map(printed -> ReportPage.Section.of(printed, "", List.of()))
             .toList(),
         comments.rounds().stream()
             .filter(

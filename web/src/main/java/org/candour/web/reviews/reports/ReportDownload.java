@@ -1,14 +1,14 @@
 package org.candour.web.reviews.reports;
 
-import org.candour.web.common.form.QuestionControls;
-import org.jspecify.annotations.Nullable;
-import jakarta.ws.rs.QueryParam;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
 import java.util.Optional;
 import org.candour.application.reviews.reports.ReportService;
 import org.candour.document.write.pdf.GeneratedPaper;
+import org.candour.web.common.form.QuestionControls;
 import org.candour.web.common.sections.SectionedDownload;
+import org.jspecify.annotations.Nullable;
 
 /** Downloads a review's report. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report/download")
@@ -24,6 +24,7 @@ public class ReportDownload extends SectionedDownload {
   protected Optional<GeneratedPaper> paper() {
     return version == null
         ? reportService.paper(user(), reference, review)
-        : reportService.signedPaper(user(), reference, review, QuestionControls.numberOrZero(version));
+        : reportService.signedPaper(
+            user(), reference, review, QuestionControls.numberOrZero(version));
   }
 }

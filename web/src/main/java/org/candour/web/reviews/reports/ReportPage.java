@@ -1,19 +1,21 @@
 package org.candour.web.reviews.reports;
 
 import java.time.LocalDate;
-import java.util.Optional;
-import org.candour.engine.reports.SignedVersion;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.PrintedSection;
 import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 import org.candour.engine.validation.Journal;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
@@ -46,7 +48,8 @@ public record ReportPage(
     List<PassageView> opening,
     List<Section> sections,
     List<SignedVersionRow> versions,
- String actionsHref, String letterheadHref) {
+    String actionsHref,
+    String letterheadHref) {
 
   /** What the page offers. */
   enum Stage {
@@ -65,7 +68,22 @@ public record ReportPage(
    * @param href the URL for editing it; empty if the user cannot
    */
   public record Section(
-      String id, String heading, String href, List<PassageView> passages, List<SectionGap> gaps) {}
+      String id, String heading, String href, List<PassageView> passages, List<SectionGap> gaps) {
+    private static final Passage LEFT_OUT =
+        new Passage.Note(
+            "This heading is left out of the report, because it is empty or its text is on page 1.");
+
+    static Section of(PrintedSection printed, String href, List<SectionGap> gaps) {
+      return new Section(
+          printed.section().id(),
+          printed.heading(),
+          href,
+          printed.isLeftOut()
+              ? PassageView.of(List.of(LEFT_OUT))
+              : PassageView.of(printed.section().printed()),
+          gaps);
+    }
+  }
 
   public static ReportPage of(ReportView report, FormView form) {
     CaseView view = report.caseView();
@@ -84,18 +102,21 @@ public record ReportPage(
         ReportSending.of(report).map(sending -> SendingForm.view(sending, form)).stream().toList(),
         report.opening().subtitle(),
         PassageView.of(report.opening().passages()),
-        report.sections().stream()
+        PrintedSection.of(report.sections()).stream()
+            .filter(
+                printed ->
+                    !printed.isLeftOut() || report.canEdit() || !printed.section().gaps().isEmpty())
             .map(
-                section ->
-                    new Section(
-                        section.id(),
-                        section.heading(),
-                        report.canEdit() ? summary.href() + Urls.of("sections", section.id()) : "",
-                        PassageView.of(section.printed()),
-                        section.gaps()))
+                printed ->
+                    Section.of(
+                        printed,
+                        report.canEdit()
+                            ? summary.href() + Urls.of("sections", printed.section().id())
+                            : "",
+                        printed.section().gaps()))
             .toList(),
         SignedVersionRow.all(report, summary.href()),
- ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
+        ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
             ? summary.href() + "/actions"
             : "",
         view.caller().canManageSettings() ? LetterheadPage.url(view.caller()) : "");
@@ -115,7 +136,8 @@ public record ReportPage(
   private static String sentOn(ReportView report) {
     List<JournalEntry> history = report.caseView().history();
     if (report.state() == ReportStatus.State.SIGNED_OFF) {
-      Optional<LocalDate> sent = SignedVersion.current(report.review(), history).flatMap(SignedVersion::sentOn);
+      Optional<LocalDate> sent =
+          SignedVersion.current(report.review(), history).flatMap(SignedVersion::sentOn);
       if (sent.isPresent()) {
         return LondonTime.format(sent.get());
       }
@@ -126,7 +148,10 @@ public record ReportPage(
     return report
         .review()
         .stepsSending(report.template())
-        .filter(step -> step.sequence().orElse(0L) > version && !Gaps.lacksReport(report.review(), step, Journal.of(history)))
+        .filter(
+            step ->
+                step.sequence().orElse(0L) > version
+                    && !Gaps.lacksReport(report.review(), step, Journal.of(history)))
         .flatMap(step -> step.met().stream())
         .findFirst()
         .map(when -> LondonTime.format(when.day()))

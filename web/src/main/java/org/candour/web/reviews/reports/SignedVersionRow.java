@@ -1,11 +1,12 @@
 package org.candour.web.reviews.reports;
 
 import java.util.Comparator;
-import org.candour.web.common.Link;
 import java.util.List;
-import org.candour.domain.time.LondonTime;
 import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.SignedVersion;
+import org.candour.web.common.Link;
+
 /**
  * View model of one signed version of a report, with its downloads.
  *

@@ -52,7 +52,7 @@ class LetterBuilderTest {
   void gives_a_substituted_outcome_as_the_endorsers() {
     assertThat(letter(CasePageFixture.overturned().view(), LetterKind.NATIONAL))
         .contains(
-            "this outcome: No Serious Case Review.",
+            "was “No Serious Case Review”.",
             "replaced with “Serious Case Review” by SCR National Panel");
   }
 
