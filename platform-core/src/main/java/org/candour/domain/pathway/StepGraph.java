@@ -127,4 +127,19 @@ public final class StepGraph {
           : includes(way.step());
     }
   }
+
+  /** Whether an outcome accepts a document, rather than sending it back or abandoning it. */
+  public static boolean approves(Step step, String outcome) {
+    boolean returns =
+        step instanceof Step.Endorsement endorsement
+            && endorsement
+                .outcome(outcome)
+                .filter(found -> found.effect() == EndorsementOutcome.Effect.RETURNS)
+                .isPresent();
+    boolean abandons =
+        step.effect(outcome).closes()
+            && outcomes(step).stream()
+                .anyMatch(other -> !step.effect(other.id()).closes() && approves(step, other.id()));
+    return !returns && !abandons && step.effect(outcome).reopens().isEmpty();
+  }
 }

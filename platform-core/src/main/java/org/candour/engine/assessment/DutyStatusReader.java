@@ -15,7 +15,6 @@ import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.KnownEntry;
 
 /** Derives the status of one review's duties, whether done once or by each asked agency. */
@@ -53,7 +52,7 @@ record DutyStatusReader(
       return Optional.empty();
     }
     return review.of(step.id()).stream()
-        .filter(known -> known.event() instanceof StepDone && !Gaps.isWithoutReport(known))
+        .filter(known -> known.event() instanceof StepDone && !UnapprovedSending.is(known))
         .findFirst();
   }
 

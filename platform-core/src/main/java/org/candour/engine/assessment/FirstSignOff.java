@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.documents.ReviewDocuments;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -20,7 +20,7 @@ record FirstSignOff(ReviewType type, ReviewJournalIndex review, Journal journal)
     if (status.state() != StepStatus.State.MET
         || review.of(step.id()).size() < 2
         || !step.signsOffDocument()
-        || !ReviewDocuments.approves(step, status.outcome().orElse(""))) {
+        || !StepGraph.approves(step, status.outcome().orElse(""))) {
       return status;
     }
     // What an outside body asks for is new work, with its own deadlines.
@@ -31,7 +31,7 @@ record FirstSignOff(ReviewType type, ReviewJournalIndex review, Journal journal)
             .filter(known -> ReviewJournalIndex.completedBy(known.event()).isPresent())
             .filter(
                 known ->
-                    ReviewDocuments.approves(
+                    StepGraph.approves(
                         step, ReviewJournalIndex.outcomeOf(known.event()).orElse("")))
             .toList();
     for (int index = 0; index + 1 < approvals.size(); index++) {

@@ -25,11 +25,11 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UnapprovedSending;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.protections.WarnedAddresses;
-import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -57,7 +57,7 @@ public final class Gaps {
   public static final String WITHOUT_HIDE_ADDRESS =
       "Recorded without saying whether the address must be hidden.";
 
-  public static final String WITHOUT_REPORT = "Recorded without a signed-off or attached report.";
+  public static final String WITHOUT_REPORT = UnapprovedSending.GAP;
 
   public static final String WITHOUT_TEXT_CHECK =
       "Recorded without checking that the report’s text is still true.";
@@ -239,15 +239,12 @@ public final class Gaps {
    */
   public static boolean lacksReport(ReviewStatus review, StepStatus step, Journal journal) {
     Optional<KnownEntry> sent =
-        step.sequence().flatMap(journal::find).filter(Gaps::isWithoutReport);
+        step.sequence().flatMap(journal::find).filter(UnapprovedSending::is);
     return sent.isPresent()
         && !step.doneOutside()
         && ReviewDocuments.of(review, journal)
             .outsideReport()
-            .filter(
-                report ->
-                    report.sequence() > sent.get().sequence()
-                        || !SendingRule.isForEarlierDecision(report, review, journal))
+            .filter(report -> !wasDecidedBetween(report, sent.get(), review))
             .isEmpty()
         && (step.step().needsOnlyAnswers()
             || journal
@@ -259,9 +256,13 @@ public final class Gaps {
                             && signed.review().equals(review.review())));
   }
 
-  /** Whether an entry recorded a report as sent while there was no approved one. */
-  public static boolean isWithoutReport(KnownEntry known) {
-    return hasFlag(known, WITHOUT_REPORT);
+  /** A report that was attached for an earlier decision is not the one that was sent. */
+  private static boolean wasDecidedBetween(
+      DocumentVersion report, KnownEntry sent, ReviewStatus review) {
+    return review.type().report().stream()
+        .flatMap(template -> template.decisions().stream())
+        .flatMap(id -> review.step(id).flatMap(StepStatus::sequence).stream())
+        .anyMatch(decided -> decided > report.sequence() && decided < sent.sequence());
   }
 
   private static boolean hasFlag(KnownEntry known, String description) {

@@ -11,7 +11,6 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.StepEvent;
-import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
@@ -298,17 +297,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   /** Whether an outcome accepts the document, rather than sending it back or abandoning it. */
   public static boolean approves(Step step, String outcome) {
-    boolean returns =
-        step instanceof Step.Endorsement endorsement
-            && endorsement
-                .outcome(outcome)
-                .filter(found -> found.effect() == EndorsementOutcome.Effect.RETURNS)
-                .isPresent();
-    boolean abandons =
-        step.effect(outcome).closes()
-            && StepGraph.outcomes(step).stream()
-                .anyMatch(other -> !step.effect(other.id()).closes() && approves(step, other.id()));
-    return !returns && !abandons && step.effect(outcome).reopens().isEmpty();
+    return StepGraph.approves(step, outcome);
   }
 
   /**

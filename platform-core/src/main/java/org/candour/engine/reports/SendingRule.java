@@ -22,6 +22,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.UnapprovedSending;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.documents.ReviewDocuments;
@@ -48,7 +49,7 @@ public final class SendingRule {
   }
 
   /** Whether a decision that was made before a report was attached no longer stands. */
-  public static boolean isForEarlierDecision(
+  private static boolean isForEarlierDecision(
       DocumentVersion report, ReviewStatus review, List<JournalEntry> journal) {
     long attached = report.sequence();
     return review.type().report().stream()
@@ -245,7 +246,7 @@ public final class SendingRule {
     Optional<KnownEntry> first =
         step.sequence()
             .flatMap(Journal.of(journal)::find)
-            .filter(sent -> !Gaps.isWithoutReport(sent));
+            .filter(sent -> !UnapprovedSending.is(sent));
     return first.isPresent()
         && SignedVersion.current(review, journal)
             .filter(version -> version.sent().isEmpty())

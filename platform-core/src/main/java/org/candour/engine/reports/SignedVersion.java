@@ -14,7 +14,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
-import org.candour.engine.documents.Gaps;
+import org.candour.engine.assessment.UnapprovedSending;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -55,7 +55,7 @@ public record SignedVersion(int number, JournalEntry signOff, Optional<EventTime
         .active()
         .filter(known -> known.sequence() > signOff.sequence())
         .takeWhile(known -> !replacesReport(known.event(), review.review()))
-        .filter(known -> !Gaps.isWithoutReport(known))
+        .filter(known -> !UnapprovedSending.is(known))
         .filter(
             known ->
                 ReviewJournalIndex.completedBy(known.event())

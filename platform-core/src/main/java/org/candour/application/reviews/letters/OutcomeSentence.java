@@ -9,12 +9,10 @@ import org.candour.engine.assessment.StepStatus;
 
 /** Says in a letter what was decided, in the policy's own words for the outcome. */
 final class OutcomeSentence {
-  private static final String LEARNING_EXERCISE = "learning-exercise";
 
   /** A label that can follow "a", unlike "Hold a review" or "A review is required". */
   private static final Pattern NOUN_PHRASE =
-      Pattern.compile(
-          "(?i)(?!.*\\b(a|an|the|to|no|not|for|is|and|or)\\b)[\\p{L} -]*\\b(review|exercise)");
+      Pattern.compile("(?i)(?!.*\\b(a|an|the|to|no|not|for|is|and|or)\\b)[\\p{L} -]*\\breview");
 
   private OutcomeSentence() {}
 
@@ -36,10 +34,7 @@ final class OutcomeSentence {
     return made.step() instanceof Step.Decision step
         && made.outcome().flatMap(step::option).stream()
             .flatMap(option -> option.concepts().stream())
-            .anyMatch(
-                concept ->
-                    DecisionOption.FULL_OUTCOMES.contains(concept)
-                        || concept.equals(LEARNING_EXERCISE));
+            .anyMatch(DecisionOption.FULL_OUTCOMES::contains);
   }
 
   private static String withArticle(String label) {

@@ -99,7 +99,8 @@ class ReportTablesTest {
             Map.of(DecisionEvent.DISSENT, new Value.Text("Nothing is new.")));
 
     assertThat(rows(new ReportFixture(decided, policy)))
-        .contains(List.of("Who disagreed", "nurse (Northshire ICB)"),
+        .contains(
+            List.of("Who disagreed", "nurse (Northshire ICB)"),
             List.of("Reasons for the disagreement", "Nothing is new."));
     assertThat(
             PlainPassages.texts(
