@@ -67,10 +67,22 @@ public final class ReviewRecord {
       boolean wholeCase,
       Optional<Directory> directory,
       EventOrder eventOrder) {
-    this(view, review, lastEntry, wholeCase, referral -> referrer(view, directory, referral), eventOrder);
+    this(
+        view,
+        review,
+        lastEntry,
+        wholeCase,
+        referral -> referrer(view, directory, referral),
+        eventOrder);
   }
 
-  private ReviewRecord(CaseView view, ReviewStatus review, long lastEntry, boolean wholeCase, Function<CaseReferral, String> referrer, EventOrder eventOrder) {
+  private ReviewRecord(
+      CaseView view,
+      ReviewStatus review,
+      long lastEntry,
+      boolean wholeCase,
+      Function<CaseReferral, String> referrer,
+      EventOrder eventOrder) {
     this.eventOrder = eventOrder;
     this.referrer = referrer;
     this.view = view;
@@ -95,7 +107,12 @@ public final class ReviewRecord {
   /** Reads a review as it is now. */
   public static ReviewRecord current(CaseView view, ReviewStatus review) {
     return new ReviewRecord(
-view, review, Long.MAX_VALUE, true, referral -> referral.sender(view.framework().register()), EventOrder.BY_TIME);
+        view,
+        review,
+        Long.MAX_VALUE,
+        true,
+        referral -> referral.sender(view.framework().register()),
+        EventOrder.BY_TIME);
   }
 
   EventOrder eventOrder() {

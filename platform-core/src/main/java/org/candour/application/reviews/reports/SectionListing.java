@@ -107,8 +107,14 @@ record SectionListing(ReportMaterial material, ReportSection section) {
       if (!events.isEmpty()) {
         PaperChronology chronology =
             new PaperChronology(
-material.subjects(), material.record().view().seenSubjects(), material.restricted(), material.record().eventOrder());
-        passages.add(material.isPlain() ? chronology.withDaysMarked("Events", events) : chronology.withoutNotes("Events", events));
+                material.subjects(),
+                material.record().view().seenSubjects(),
+                material.restricted(),
+                material.record().eventOrder());
+        passages.add(
+            material.isPlain()
+                ? chronology.withDaysMarked("Events", events)
+                : chronology.withoutNotes("Events", events));
       }
     }
     if (section.template().shows().contains(ReportTemplate.Listing.ACTIONS) && !actions.isEmpty()) {
