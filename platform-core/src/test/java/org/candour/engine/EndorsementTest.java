@@ -6,7 +6,9 @@ import static org.candour.engine.CaseScenario.decides;
 import static org.candour.engine.CaseScenario.fullPanel;
 import static org.candour.engine.TestDates.on;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.rule.Reason;
@@ -83,6 +85,23 @@ class EndorsementTest {
       assertEquals(
           Optional.of("You can respond again when there is a new decision."),
           refused.get(0).remedy());
+    }
+
+    @Test
+    void has_a_target_for_its_answer_and_is_listed_as_challenged_before_and_after_it() {
+      Task answer =
+          new CaseTasks(challenged.caseFile(), challenged.assessment())
+              .all().stream()
+                  .filter(task -> task.kind() == Task.Kind.ANSWER_CHALLENGE)
+                  .findFirst()
+                  .orElseThrow();
+
+      assertEquals(Optional.of(answer.timing().since().plusWeeks(2)), answer.lastDay());
+      Instant target = answer.dueBefore().orElseThrow();
+      for (Instant now : List.of(target.minusSeconds(1), target.plusSeconds(1))) {
+        assertEquals(Optional.of(Task.Standing.CHALLENGED), answer.standing(now));
+        assertFalse(answer.isOverdue(now));
+      }
     }
 
     @Test

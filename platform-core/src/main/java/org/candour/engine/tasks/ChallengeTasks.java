@@ -1,5 +1,6 @@
 package org.candour.engine.tasks;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.journal.RetentionEvent;
@@ -16,6 +17,9 @@ import org.candour.engine.challenges.Decider;
 
 /** Derives a task for each challenge that awaits an answer. */
 record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
+  /** No policy sets a time limit for the answer, so this is a target and is never overdue. */
+  private static final int WORKING_DAYS = 10;
+
   List<Task> all() {
     if (assessment.mistake().isPresent()
         || caseFile.journal().active(RetentionEvent.RetentionEnded.class).findAny().isPresent()) {
@@ -52,7 +56,8 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
             .orElse("Answer the scrutineer’s challenge"));
   }
 
-  private static Task task(Challenge challenge, Optional<TaskOwner> owner, String name) {
+  private Task task(Challenge challenge, Optional<TaskOwner> owner, String name) {
+    LocalDate raised = LondonTime.dayOf(challenge.entry().entry().metadata().recorded());
     return new Task(
         challenge.target().map(target -> target.review().review()).orElse(ReviewType.OF_CASE),
         Task.stepOf(challenge),
@@ -60,9 +65,9 @@ record ChallengeTasks(CaseFile caseFile, Assessment assessment) {
         owner.orElse(TaskOwner.BUSINESS_UNIT),
         name,
         new Task.Timing(
-            LondonTime.dayOf(challenge.entry().entry().metadata().recorded()),
+            raised,
             Optional.empty(),
-            Optional.empty()),
+            Optional.of(Task.Due.endOf(caseFile.calendar().after(raised, WORKING_DAYS), true))),
         Task.Rank.FIRST);
   }
 }

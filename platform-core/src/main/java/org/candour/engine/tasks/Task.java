@@ -372,10 +372,13 @@ public record Task(
     if (!DueDates.hasPassed(behindFrom(), now)) {
       return timing.isExtended() ? Optional.of(Standing.POSTPONED) : Optional.empty();
     }
+    if (kind == Kind.ANSWER_CHALLENGE) {
+      return Optional.of(Standing.CHALLENGED);
+    }
     if (timing.due().isPresent()) {
       return Optional.of(isOverdue(now) ? Standing.OVERDUE : Standing.PAST_TARGET);
     }
-    return Optional.of(kind == Kind.ANSWER_CHALLENGE ? Standing.CHALLENGED : Standing.WAITING);
+    return Optional.of(Standing.WAITING);
   }
 
   public Instant behindFrom() {
