@@ -322,7 +322,9 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         break;
       }
       List<Step> first = open.stream().filter(preferred).toList();
-      Step step = any(first.isEmpty() || random.nextInt(4) == 0 ? open : first);
+      // The preferred steps may all be waiting for one that is being put off.
+      boolean stuck = refusals > MAX_REFUSALS / 2;
+      Step step = any(first.isEmpty() || random.nextInt(4) == 0 || stuck ? open : first);
       List<String> reasons =
           take(played, step, outcome(step, refusals < 3 ? goals : List.of(), act < 10));
       refusals = reasons.isEmpty() ? 0 : refusals + 1;
