@@ -59,6 +59,7 @@ import org.candour.engine.tasks.VisibleTask;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormView;
+import org.candour.web.reviews.reports.ReportEditorPage;
 import org.candour.web.reviews.reports.ReportPage;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -216,6 +217,13 @@ class ReportWordingTest {
         .contains(
             "Signed off by Marie Lennox on 10 June 2026. Sent on 9 June 2026. That date is before the sign-off.",
             "/download/pdf?version");
+    assertThat(
+            RenderedPages.render(
+                "reports/editor.vm",
+                page,
+                ReportEditorPage.of(report(DUDLEY, reference), "analysis")))
+        .as("the editor, which is where a changed report opens")
+        .contains("Sent on 9 June 2026.", "/download/pdf?version");
     assertThat(firstVersion(reference))
         .contains("Logan told his teacher")
         .doesNotContain("On reflection");

@@ -47,7 +47,6 @@ public record ReportPage(
     String subtitle,
     List<PassageView> opening,
     List<Section> sections,
-    List<SignedVersionRow> versions,
     String actionsHref,
     String letterheadHref) {
 
@@ -115,7 +114,6 @@ public record ReportPage(
                             : "",
                         printed.section().gaps()))
             .toList(),
-        SignedVersionRow.all(report, summary.href()),
         ActionView.canManagePlan(view) && report.hasRecommendationsOutsidePlan()
             ? summary.href() + "/actions"
             : "",

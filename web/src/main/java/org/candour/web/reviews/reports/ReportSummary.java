@@ -35,7 +35,8 @@ public record ReportSummary(
     String action,
     boolean signedOff,
     String attachHref,
-    List<Link> downloads) {
+    List<Link> downloads,
+    List<SignedVersionRow> versions) {
 
   /** Empty if the review has no report that the user may read. */
   public static Optional<ReportSummary> of(CaseView view, ReviewStatus review) {
@@ -141,7 +142,8 @@ public record ReportSummary(
             Link.to("Report (Word)", href + "/download/word"),
             Link.to("Report (PDF)", href + "/download/pdf"),
             Link.to("Covering letter (Word)", letter),
-            Link.to("Covering letter (PDF)", letter + "?format=pdf")));
+            Link.to("Covering letter (PDF)", letter + "?format=pdf")),
+        SignedVersionRow.all(view, review, href));
   }
 
   private static String whyNotNeeded(CaseView view, ReviewStatus review, ReportTemplate template) {

@@ -2,8 +2,10 @@ package org.candour.web.reviews.reports;
 
 import java.util.Comparator;
 import java.util.List;
-import org.candour.application.reviews.reports.ReportView;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.reports.SignedVersion;
 import org.candour.web.common.Link;
 
@@ -15,20 +17,20 @@ import org.candour.web.common.Link;
 public record SignedVersionRow(String name, String description, List<Link> downloads) {
 
   /** Returns the versions, newest first. */
-  static List<SignedVersionRow> all(ReportView report, String reportHref) {
-    return report.signedVersions().stream()
+  static List<SignedVersionRow> all(CaseView view, ReviewStatus review, String reportHref) {
+    return SignedVersion.all(review, view.history()).stream()
         .sorted(Comparator.comparing(SignedVersion::number).reversed())
-        .map(version -> of(report, version, reportHref))
+        .map(version -> of(view, version, reportHref))
         .toList();
   }
 
-  private static SignedVersionRow of(ReportView report, SignedVersion version, String reportHref) {
+  private static SignedVersionRow of(CaseView view, SignedVersion version, String reportHref) {
     String name = "Version " + version.number();
     String query = "?version=" + version.number();
     return new SignedVersionRow(
         name,
         "Signed off by "
-            + report.nameOf(version.signOff().metadata().by().person())
+            + PersonNames.nameOf(view.names(), version.signOff().metadata().by().person())
             + " on "
             + LondonTime.format(version.signedOn())
             + "."
