@@ -5,11 +5,13 @@ import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.assertRefused;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Commands.recommend;
+import static org.candour.deploy.fixture.Commands.withdrawEntry;
 import static org.candour.deploy.publication.PublishingCase.step;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.PackCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.business.UpcomingBusiness;
@@ -32,6 +35,7 @@ import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.protections.RestrictedWords;
@@ -94,6 +98,23 @@ class HandoverTest {
     passOn("", "");
     review.eraseText(review.user("mo"), review.reference, TEXT);
     assertWithheldFrom("bea");
+  }
+
+  @Test
+  void a_sent_pack_does_not_gain_what_is_passed_on_again() {
+    passOn("", "");
+    TenantUser manager = review.user("mo");
+    done(review.packs.send(manager, pack, new PackCommand.SendPack(Map.of()), NOW));
+    List<JournalEntry> history = review.view(manager, review.reference).history();
+    review.advance(Duration.ofMinutes(1));
+
+    record(withdrawEntry(history.get(history.size() - 1).sequence()));
+    record(recommend("Records must be audited."));
+    record(step("pass", Map.of()));
+
+    assertThat(readBy("bea"))
+        .extracting(text -> text.contains("Records must be audited."))
+        .containsExactly(true, true, false, false);
   }
 
   @Test

@@ -79,14 +79,14 @@ record MeetingViewBuilder(RequestContext request) {
     return of(body, meeting, journal, Instant.MAX);
   }
 
-  /** The same, with any case that was taken off the agenda after an instant. */
+  /** The same, with every item that was on the agenda at an instant. */
   Optional<MeetingView> of(
-      String body, String meeting, PartnershipData.StoredJournal journal, Instant removalsUntil) {
+      String body, String meeting, PartnershipData.StoredJournal journal, Instant agendasAsAt) {
     BodyFile bodyFile =
         request
             .data()
             .bodyFile(body, journal, Optional.of(meeting), request.now())
-            .withRemovalsUntil(removalsUntil);
+            .withAgendasAsAt(agendasAsAt);
     return Engine.assess(bodyFile, meeting, request.now())
         .flatMap(
             whole ->
@@ -131,13 +131,15 @@ record MeetingViewBuilder(RequestContext request) {
         && unseen(whole, bodyFile).isEmpty();
   }
 
-  /** A meeting's files may still mention a case that has been taken off its agenda. */
-  private MeetingStatus withRemovedCases(MeetingStatus whole, BodyFile bodyFile) {
+  /** A meeting's files may still mention a case that has left its agenda or been taken off it. */
+  private MeetingStatus withFormerCases(MeetingStatus whole, BodyFile bodyFile) {
     return bodyFile
             .journal()
-            .active(AgendaEvent.ItemRemoved.class)
-            .anyMatch(removed -> removed.meeting().equals(whole.meeting()))
-        ? Engine.assess(bodyFile.withRemovalsUntil(Instant.MIN), whole.meeting(), request.now())
+            .active(AgendaEvent.ItemListed.class)
+            .anyMatch(
+                listed ->
+                    listed.meeting().equals(whole.meeting()) && whole.item(listed.item()).isEmpty())
+        ? Engine.assess(bodyFile.withAgendasAsAt(Instant.MIN), whole.meeting(), request.now())
             .orElse(whole)
         : whole;
   }
@@ -189,7 +191,7 @@ record MeetingViewBuilder(RequestContext request) {
       MeetingStatus whole,
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
-    boolean files = seesFiles(withRemovedCases(whole, bodyFile), bodyFile);
+    boolean files = seesFiles(withFormerCases(whole, bodyFile), bodyFile);
     List<Invitee> expected = expected(whole, bodyFile);
     AgendaOrder order = AgendaOrder.of(BusinessAgenda.of(bodyFile), whole);
     MeetingStatus visible = whole.only(new AgendaItemVisibility(request).items(whole));

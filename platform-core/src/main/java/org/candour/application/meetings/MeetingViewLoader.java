@@ -21,10 +21,10 @@ public record MeetingViewLoader(RequestContext request) {
     return of(body, meeting, Instant.MAX);
   }
 
-  /** The same, with any case that was taken off the agenda after an instant. */
-  public Optional<MeetingView> of(String body, String meeting, Instant removalsUntil) {
+  /** The same, with every item that was on the agenda at an instant. */
+  public Optional<MeetingView> of(String body, String meeting, Instant agendasAsAt) {
     PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
-    return new MeetingViewBuilder(request).of(body, meeting, journal, removalsUntil);
+    return new MeetingViewBuilder(request).of(body, meeting, journal, agendasAsAt);
   }
 
   /**
@@ -40,7 +40,7 @@ public record MeetingViewLoader(RequestContext request) {
         view.status().items().stream()
             .map(MeetingStatus.ItemStanding::item)
             .collect(Collectors.toSet());
-    return Engine.assess(bodyFile.withRemovalsUntil(at), meeting, at)
+    return Engine.assess(bodyFile.withAgendasAsAt(at), meeting, at)
         .map(status -> status.only(visible).withholding(visible));
   }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
@@ -28,7 +27,8 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param body the body id, or {@link #NO_BODY} for duties that belong to no body
  * @param cases a summary of each case on an agenda, by case id; seats depend on its facts
- * @param removalsUntil a case that was taken off an agenda after this instant is still on it
+ * @param agendasAsAt an item that left an agenda after this instant is still on it, and ordinary
+ *     business is as it was then
  */
 public record BodyFile(
     String body,
@@ -37,7 +37,7 @@ public record BodyFile(
     WorkingCalendar calendar,
     Appointments appointments,
     Map<String, CaseSummary> cases,
-    Instant removalsUntil) {
+    Instant agendasAsAt) {
   public BodyFile(
       String body,
       List<JournalEntry> journal,
@@ -58,7 +58,7 @@ public record BodyFile(
 
   /** Returns a copy with different appointments. */
   BodyFile withAppointments(Appointments others) {
-    return new BodyFile(body, journal, frameworks, calendar, others, cases, removalsUntil);
+    return new BodyFile(body, journal, frameworks, calendar, others, cases, agendasAsAt);
   }
 
   /**
@@ -82,12 +82,12 @@ public record BodyFile(
   public BodyFile withConflictsToday() {
     Map<String, CaseSummary> today = new HashMap<>(cases);
     today.replaceAll((id, summary) -> summary.withConflictsToday());
-    return new BodyFile(body, journal, frameworks, calendar, appointments, today, removalsUntil);
+    return new BodyFile(body, journal, frameworks, calendar, appointments, today, agendasAsAt);
   }
 
-  /** Returns a copy whose agendas keep the cases that were taken off them after an instant. */
-  public BodyFile withRemovalsUntil(Instant until) {
-    return new BodyFile(body, journal, frameworks, calendar, appointments, cases, until);
+  /** Returns a copy whose agendas keep what was on them at an instant, as a pack does. */
+  public BodyFile withAgendasAsAt(Instant at) {
+    return new BodyFile(body, journal, frameworks, calendar, appointments, cases, at);
   }
 
   /** Whether an item of a case has been taken off its agenda. */
@@ -98,7 +98,7 @@ public record BodyFile(
             known ->
                 known.event() instanceof AgendaEvent.ItemRemoved removed
                     && removed.item().equals(item)
-                    && !known.entry().metadata().recorded().isAfter(removalsUntil));
+                    && !known.entry().metadata().recorded().isAfter(agendasAsAt));
   }
 
   /** Returns the entry that concluded or deferred an item of a case. */
@@ -116,7 +116,13 @@ public record BodyFile(
   /** Returns a copy with an entry appended. */
   BodyFile plus(JournalEntry entry) {
     Journal longer = journal.plus(List.of(entry));
-    return new BodyFile(body, longer, frameworks, calendar, appointments, cases, removalsUntil);
+    return new BodyFile(body, longer, frameworks, calendar, appointments, cases, agendasAsAt);
+  }
+
+  /** Says whether an item is no longer for its meeting, from what was known at an instant. */
+  @FunctionalInterface
+  public interface LeftAgenda {
+    boolean test(ItemListed item, EventTime starts, Instant knownAt);
   }
 
   /**
@@ -125,7 +131,6 @@ public record BodyFile(
    * @param types the review types by review id; a missing review's type is unknown
    * @param excludedAt who had a conflict of interest at an instant, and so stood aside
    * @param mustDeclare whether a person has yet to make the case's declarations
-   * @param leftAgenda whether an item is no longer for a meeting that starts at that time
    * @param guests the reviewers and the panel's guests whom an item invites to a meeting that
    *     starts at that time
    */
@@ -135,7 +140,7 @@ public record BodyFile(
       Map<String, String> types,
       Function<Instant, Set<PersonId>> excludedAt,
       Predicate<PersonId> mustDeclare,
-      BiPredicate<ItemListed, EventTime> leftAgenda,
+      LeftAgenda leftAgenda,
       BiFunction<MeetingStatus.ItemStanding, EventTime, List<PersonId>> guests) {
     public CaseSummary {
       versions = Map.copyOf(versions);
@@ -159,7 +164,7 @@ public record BodyFile(
           Map.of(),
           any -> Set.of(),
           person -> false,
-          (item, starts) -> false,
+          (item, starts, knownAt) -> false,
           (item, starts) -> List.of());
     }
 

@@ -45,7 +45,13 @@ public final class BusinessAgenda {
 
   private static final int ID_LENGTH = 25;
 
+  /** The entries up to the instant whose agendas these are. */
   private final Journal journal;
+
+  /** Every entry. A paper that is withdrawn later is withheld, and numbers are fixed later. */
+  private final Journal today;
+
+  private final Instant asAt;
   private final Set<String> cancelled;
 
   /** The meetings that are not cancelled, earliest first. */
@@ -55,7 +61,13 @@ public final class BusinessAgenda {
   private final List<BusinessItem> items = new ArrayList<>();
 
   public BusinessAgenda(String body, List<JournalEntry> history, FrameworkHistory frameworks) {
-    journal = Journal.of(history);
+    this(body, Journal.of(history), frameworks, Instant.MAX);
+  }
+
+  private BusinessAgenda(String body, Journal history, FrameworkHistory frameworks, Instant asAt) {
+    this.asAt = asAt;
+    today = history;
+    journal = history.asOf(asAt);
     cancelled = MeetingReader.cancelled(journal);
     meetings =
         called()
@@ -81,7 +93,13 @@ public final class BusinessAgenda {
   }
 
   public static BusinessAgenda of(BodyFile bodyFile) {
-    return new BusinessAgenda(bodyFile.body(), bodyFile.journal(), bodyFile.frameworks());
+    return new BusinessAgenda(
+        bodyFile.body(), bodyFile.journal(), bodyFile.frameworks(), bodyFile.agendasAsAt());
+  }
+
+  /** Returns the instant whose agendas these are, which is {@link Instant#MAX} for today's. */
+  public Instant asAt() {
+    return asAt;
   }
 
   /** Returns a meeting's items: public before exempt, and standing items first in each part. */
@@ -94,7 +112,7 @@ public final class BusinessAgenda {
 
   /** Returns each order that was recorded for a meeting's agenda, earliest first. */
   List<AgendaOrdered> orders(String meeting) {
-    return journal
+    return today
         .active(AgendaOrdered.class)
         .filter(ordered -> ordered.meeting().equals(meeting))
         .toList();
@@ -316,7 +334,8 @@ public final class BusinessAgenda {
         entriesAt(origin.id(), at -> visited.contains(at) || cancelled.contains(at))) {
       if (entry.isActive() && entry.event() instanceof ItemChanged changed) {
         details = BusinessItem.Details.of(changed, changed.business(), changed.inPublic());
-      } else if (entry.isActive() && entry.event() instanceof PaperAttached) {
+      } else if (entry.event() instanceof PaperAttached
+          && today.find(entry.sequence()).filter(KnownEntry::isActive).isPresent()) {
         papers.add(entry.entry());
       }
     }

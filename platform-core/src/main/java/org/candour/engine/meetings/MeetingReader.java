@@ -164,7 +164,9 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         .filter(
             item ->
                 concluded(item).isPresent()
-                    || !summary(item).leftAgenda().test(item, called.startsAt()))
+                    || !summary(item)
+                        .leftAgenda()
+                        .test(item, called.startsAt(), bodyFile.agendasAsAt()))
         .toList();
   }
 

@@ -32,6 +32,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -39,9 +40,11 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.domain.time.WorkingCalendar.MeetingDay;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -407,8 +410,7 @@ public final class PartnershipData {
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
         at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
         person -> AccessEngine.mustDeclare(file.caseFile(), assessment, person),
-        (item, starts) ->
-            assessment.leftAgenda(item.review(), item.item(), starts, file.caseFile().journal()),
+        (item, starts, knownAt) -> leftAgenda(file, item, starts, knownAt),
         (item, starts) ->
             assessment
                 .review(item.review())
@@ -421,6 +423,24 @@ public final class PartnershipData {
                                     .guestsOf(item.sitting().body(), starts).stream())
                             .toList())
                 .orElse(List.of()));
+  }
+
+  /** Assesses the case again only if a later entry could have changed the answer. */
+  private static boolean leftAgenda(
+      LoadedCase file, ItemListed item, EventTime starts, Instant knownAt) {
+    Journal today = file.caseFile().journal();
+    Journal then = today.asOf(knownAt);
+    if (then.isEmpty()) {
+      return false;
+    }
+    boolean left = file.assessment().leftAgenda(item.review(), item.item(), starts, today);
+    boolean mayDiffer =
+        today.subList(then.size(), today.size()).stream()
+            .anyMatch(later -> left || later.event() instanceof CorrectionEvent);
+    return mayDiffer
+        ? Engine.assess(file.caseFile(), knownAt, knownAt)
+            .leftAgenda(item.review(), item.item(), starts, then)
+        : left;
   }
 
   /** Returns the people who have an email address. */

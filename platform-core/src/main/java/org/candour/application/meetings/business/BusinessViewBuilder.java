@@ -30,6 +30,7 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.Journal;
 
 /**
  * Builds the {@link BusinessView} for a user.
@@ -54,11 +55,25 @@ public record BusinessViewBuilder(
     return of(body, meeting, request.data().bodyJournal(body));
   }
 
+  /** The same, with the items as they were at an instant. Today's protections apply. */
+  public Optional<BusinessView> asAt(String body, String meeting, Instant at) {
+    return of(body, meeting, request.data().bodyJournal(body), at);
+  }
+
   Optional<BusinessView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
+    return of(body, meeting, journal, Instant.MAX);
+  }
+
+  private Optional<BusinessView> of(
+      String body, String meeting, PartnershipData.StoredJournal journal, Instant asAt) {
     if (!reads(body)) {
       return Optional.empty();
     }
-    BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
+    BodyFile bodyFile =
+        request
+            .data()
+            .bodyFile(body, journal, Optional.of(meeting), request.now())
+            .withAgendasAsAt(asAt);
     return Engine.assess(bodyFile, meeting, request.now())
         .map(status -> of(bodyFile, status, JournalWriter.tag(journal.head()).hex()));
   }
@@ -118,10 +133,17 @@ public record BusinessViewBuilder(
 
   /** Enters the caller in the access log of each case that passed something to this meeting. */
   public void logHandovers(String body, String meeting) {
+    logHandovers(body, meeting, Instant.MAX);
+  }
+
+  /** The same, for the items that were on the agenda at an instant. */
+  public void logHandovers(String body, String meeting, Instant asAt) {
     if (reads(body)) {
       BusinessAgenda agenda =
           new BusinessAgenda(
-              body, request.data().bodyJournal(body).entries(), request.data().history());
+              body,
+              Journal.of(request.data().bodyJournal(body).entries()).asOf(asAt),
+              request.data().history());
       ItemContentReader.logAccess(
           request, new VisibleItems(request, body).among(agenda.at(meeting)).stream());
     }

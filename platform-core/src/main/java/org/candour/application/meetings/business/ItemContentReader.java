@@ -93,7 +93,7 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
         && request.hasAccess(row.id());
   }
 
-  /** A duty that is done again before the meeting updates its item. */
+  /** A duty that is done again before the meeting updates its item, but not an earlier pack. */
   private Passed passed(BusinessItem item, LoadedCase loaded) {
     List<Handover> all = Handover.in(loaded.assessment(), loaded.journal().entries());
     Optional<Handover> raising =
@@ -109,6 +109,7 @@ record ItemContentReader(RequestContext request, BusinessAgenda agenda) {
     return all.stream()
         .filter(raising.get()::isSameStepAs)
         .filter(handover -> handover.entry().sequence() >= raising.get().entry().sequence())
+        .filter(handover -> !handover.entry().entry().metadata().recorded().isAfter(agenda.asAt()))
         .takeWhile(handover -> !otherItems.contains(handover.itemId()))
         .filter(handover -> handover.entry().isActive() && loaded.assessment().mistake().isEmpty())
         .reduce((earlier, later) -> later)

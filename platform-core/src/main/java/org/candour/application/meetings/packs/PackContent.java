@@ -142,7 +142,8 @@ record PackContent(
       MeetingView view,
       Instant made,
       DeclaredMeanings meanings) {
-    Optional<BusinessView> business = new BusinessViewBuilder(request).of(of.body(), of.meeting());
+    Optional<BusinessView> business =
+        new BusinessViewBuilder(request).asAt(of.body(), of.meeting(), made);
     List<AgendaLine> lines = AgendaLine.all(view, business);
     Map<String, PackedPart> parts = new LinkedHashMap<>();
     Consumer<PackedPart> add = part -> parts.putIfAbsent(part.key(), part);

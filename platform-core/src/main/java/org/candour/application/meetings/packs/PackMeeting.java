@@ -98,7 +98,7 @@ record PackMeeting(
     for (AgendaLine line : AgendaLine.all(view, business)) {
       if (line instanceof AgendaLine.OfCase listed && then.item(line.id()).isPresent()) {
         items.add(ofCase(listed, reviews).late(view.order().isLate(line.id())));
-      } else if (line instanceof AgendaLine.OfBusiness listed && wasRaisedBy(listed, made)) {
+      } else if (line instanceof AgendaLine.OfBusiness listed) {
         items.add(ofBusiness(listed, business.orElseThrow()).late(view.order().isLate(line.id())));
       }
     }
@@ -134,14 +134,6 @@ record PackMeeting(
         .map(MeetingStatus.ItemStanding::caseId)
         .filter(id -> !open.contains(id))
         .toList();
-  }
-
-  private static boolean wasRaisedBy(AgendaLine.OfBusiness line, Instant made) {
-    return line.item()
-        .item()
-        .raised()
-        .filter(entry -> entry.metadata().recorded().isAfter(made))
-        .isEmpty();
   }
 
   private static Item ofCase(AgendaLine.OfCase line, List<PackReview> reviews) {

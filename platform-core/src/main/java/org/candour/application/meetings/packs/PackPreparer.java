@@ -147,17 +147,20 @@ record PackPreparer(
     return row.keys().flatMap(key -> PackedPart.caseOf(key).stream()).distinct();
   }
 
+  /** Whether the meeting had items for a case, and each has left its agenda or been taken off. */
   private boolean wasTakenOff(String caseId) {
     if (!(target instanceof PackTarget.OfMeeting meeting)) {
       return false;
     }
-    return request
-        .tx()
-        .meetings()
-        .items(request.partnership(), meeting.body(), meeting.meeting())
-        .stream()
-        .filter(item -> item.caseId().equals(caseId))
-        .allMatch(MeetingItemRow::isRemoved);
+    List<MeetingItemRow> items =
+        request
+            .tx()
+            .meetings()
+            .items(request.partnership(), meeting.body(), meeting.meeting())
+            .stream()
+            .filter(item -> item.caseId().equals(caseId))
+            .toList();
+    return !items.isEmpty() && items.stream().allMatch(MeetingItemRow::isOffAgenda);
   }
 
   /**

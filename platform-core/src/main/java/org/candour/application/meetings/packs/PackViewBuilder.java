@@ -81,7 +81,7 @@ record PackViewBuilder(
     cases.forEach(id -> request.logPaper(name(), id));
     if (of instanceof PackTarget.OfMeeting meeting
         && all.passedOn().stream().map(PackedPart::key).anyMatch(shown::contains)) {
-      new BusinessViewBuilder(request).logHandovers(meeting.body(), meeting.meeting());
+      new BusinessViewBuilder(request).logHandovers(meeting.body(), meeting.meeting(), row.made());
     }
     return view;
   }

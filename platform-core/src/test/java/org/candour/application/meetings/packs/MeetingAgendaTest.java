@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
+import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.IncomingFile;
@@ -27,16 +29,20 @@ import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PackCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.lists.ListedTask;
+import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.AgendaLine;
 import org.candour.application.meetings.business.BusinessView;
@@ -53,6 +59,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Northshire;
 import org.candour.engine.meetings.AgendaOrder;
+import org.candour.engine.meetings.BusinessItem;
 import org.candour.engine.meetings.ConflictOutlook;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.persistence.OnDatabase;
@@ -587,5 +594,240 @@ class MeetingAgendaTest {
               assertThat(outlook.missing()).hasSize(1);
             });
     assertThat(seen.apply("director")).isEmpty();
+  }
+
+  /** Attaches a paper to an item, or else to the meeting, and returns its entry's number. */
+  private static long attach(Fixture at, Optional<String> item, String name) throws IOException {
+    return done(new AttachmentService(at.db().store(), at.cache, () -> at.now, FILES)
+            .attach(
+                at.manager,
+                new AttachmentTarget.AtMeeting("panel", at.meeting, item),
+                text(name, Optional.empty()),
+                CommandOptions.now()))
+        .sequence();
+  }
+
+  /** Sends the pack, and returns it a minute later. */
+  private static PackView sent(Fixture at) {
+    at.sendAndBuild();
+    at.now = at.now.plusSeconds(60);
+    return pack(at, 1);
+  }
+
+  private static void assertUnchanged(Fixture at, PackView sent) {
+    assertThat(pack(at, 1))
+        .extracting(PackView::parts, PackView::cover)
+        .containsExactly(sent.parts(), sent.cover());
+  }
+
+  private static String packOf(Fixture at, String person) {
+    return at.packs
+        .view(at.panel.user(person), new PackTarget.OfMeeting("panel", at.meeting), 1)
+        .map(pack -> pack.parts().toString() + pack.cover())
+        .orElse("");
+  }
+
+  /** Replaces the review that is on the agenda with one for another group. */
+  private static void setAside(Fixture at) {
+    at.onCase(
+        "manager",
+        at.reference,
+        new ReviewCommand.OpenReview("forum-review", "council", Map.of(), Map.of())
+            .replacing(Set.of("review-1")));
+  }
+
+  private static long remove(Fixture at, String item) {
+    return at.onBusiness(
+            new BusinessCommand.CloseItem(
+                item, BusinessEvent.ItemOutcome.REMOVED, Optional.empty(), "Not ready."))
+        .item(item)
+        .flatMap(BusinessView.Item::outcome)
+        .orElseThrow()
+        .sequence();
+  }
+
+  @Test
+  void keeps_removed_business_in_its_sent_pack_until_the_paper_is_withdrawn(TestStore db)
+      throws IOException {
+    Fixture at = new Fixture(db);
+    String budget = at.add("Budget");
+    long paper = attach(at, Optional.of(budget), "Costs.txt");
+    PackView sent = sent(at);
+
+    remove(at, budget);
+
+    assertThat(at.agenda("manager")).containsExactly("2 Case");
+    assertUnchanged(at, sent);
+    assertThat(packOf(at, "nurse")).contains("Budget", "Costs.txt");
+    assertThat(at.lateTasks("manager")).isZero();
+    at.onBusiness(new BusinessCommand.WithdrawBusinessEntry(paper));
+    assertThat(packOf(at, "nurse")).contains("Budget").doesNotContain("Costs.txt");
+  }
+
+  @Test
+  void keeps_business_as_it_was_sent_when_it_is_reworded_restored_or_its_meeting_is_cancelled(
+      TestStore db) throws IOException {
+    Fixture at = new Fixture(db);
+    String budget = at.add("Budget");
+    attach(at, Optional.of(budget), "Costs.txt");
+    long removal = remove(at, at.add("Training"));
+    PackView sent = sent(at);
+
+    at.onBusiness(
+        new BusinessCommand.ChangeItem(budget, "Savings", "", Optional.empty(), false, ""));
+    at.onBusiness(new BusinessCommand.WithdrawBusinessEntry(removal));
+    assertThat(at.agenda("manager")).containsExactly("1 Savings", "1a Training", "2 Case");
+    assertUnchanged(at, sent);
+
+    done(at.onMeeting("manager", new ScheduleCommand.CancelMeeting("Snow.")));
+    assertUnchanged(at, sent);
+  }
+
+  @Test
+  void hides_removed_business_in_a_sent_pack_after_a_conflict_or_an_erasure(TestStore db)
+      throws IOException {
+    Fixture at = new Fixture(db);
+    String other = at.refer("officer", Commands.refer("police", "Sam fell."));
+    BusinessItem item =
+        at.onBusiness(
+                new BusinessCommand.AddItem(
+                    "Press", "Zelda rang.", Optional.empty(), false, "", Optional.of(other)))
+            .items()
+            .get(0)
+            .item();
+    attach(at, Optional.of(item.id()), "Statement.txt");
+    sent(at);
+    remove(at, item.id());
+    assertThat(packOf(at, "nurse")).contains("Statement.txt", "Zelda");
+
+    at.changeAccess("manager", other, Commands.conflict("nurse", "An aunt."));
+    assertThat(packOf(at, "nurse"))
+        .contains("Alex fell.")
+        .doesNotContain("Statement.txt", "Zelda", other);
+
+    done(
+        at.onMeeting(
+            "manager",
+            new ErasureCommand.Erase(
+                List.of(
+                    new ErasureCommand.Erase.Answer(
+                        item.raised().orElseThrow().sequence(), BusinessEvent.SUMMARY)),
+                "She asked.")));
+    assertThat(packOf(at, "manager")).contains("Statement.txt").doesNotContain("Zelda");
+  }
+
+  @Test
+  void keeps_a_case_in_its_sent_pack_after_another_meeting_decides_it(TestStore db) {
+    Fixture at = new Fixture(db);
+    at.onCase("manager", at.reference, Commands.doStep("request"));
+    at.onCase("manager", at.reference, Commands.nameAgencies("police"));
+    at.onCase("officer", at.reference, Commands.sendReturn("police", "Seen twice."));
+    done(
+        at.onMeeting(
+            "manager",
+            new ScheduleCommand.RescheduleMeeting(
+                new AtInstant(PanelFixture.TEN.plus(Duration.ofDays(1))))));
+    PackView sent = sent(at);
+
+    at.now = DecidedCase.on(new PanelFixture(db, at.now), at.reference).at().now();
+
+    assertThat(at.agenda("manager")).isEmpty();
+    assertUnchanged(at, sent);
+    assertThat(packOf(at, "nurse")).contains("Seen twice.");
+    assertThat(at.lateTasks("manager")).isZero();
+  }
+
+  @Test
+  void keeps_a_review_that_is_set_aside_in_its_sent_pack_for_those_who_may_still_read_it(
+      TestStore db) throws IOException {
+    Fixture at = new Fixture(db);
+    attach(at, Optional.empty(), "Briefing.txt");
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
+    PackView sent = sent(at);
+
+    setAside(at);
+
+    assertThat(at.agenda("manager")).isEmpty();
+    assertUnchanged(at, sent);
+    assertThat(packOf(at, "director")).contains("Alex fell.", "Briefing.txt");
+    assertThat(packOf(at, "nurse")).doesNotContain("Alex", at.reference, "Briefing.txt");
+  }
+
+  @Test
+  void hides_its_files_from_a_member_with_a_conflict_in_a_case_that_has_left(TestStore db) {
+    Fixture at = new Fixture(db);
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
+
+    setAside(at);
+
+    assertThat(List.of("manager", "director", "nurse"))
+        .filteredOn(
+            person ->
+                at.casework
+                    .meetings()
+                    .view(at.panel.user(person), "panel", at.meeting)
+                    .orElseThrow()
+                    .permissions()
+                    .canSeeFiles())
+        .containsExactly("manager", "director");
+  }
+
+  @Test
+  void never_sends_a_draft_with_a_case_or_business_that_has_since_left(TestStore db)
+      throws IOException {
+    Fixture at = new Fixture(db);
+    at.add("Welcome");
+    String budget = at.add("Budget");
+    attach(at, Optional.of(budget), "Costs.txt");
+    done(at.packs.make(at.manager, new PackTarget.OfMeeting("panel", at.meeting)));
+    at.build();
+    at.now = at.now.plusSeconds(60);
+    remove(at, budget);
+    setAside(at);
+
+    assertThat(sent(at).parts()).allMatch(part -> part.shown());
+
+    assertThat(packOf(at, "manager"))
+        .contains("Welcome")
+        .doesNotContain("Alex", at.reference, "Budget", "Costs.txt");
+  }
+
+  @Test
+  void does_not_rebuild_a_draft_without_a_case_that_it_has_no_item_for(TestStore db) {
+    Fixture at = new Fixture(db);
+    PackTarget listed = new PackTarget.OfMeeting("panel", at.meeting);
+    done(at.packs.make(at.manager, listed));
+    at.build();
+    PackTarget empty =
+        new PackTarget.OfMeeting(
+            "panel",
+            done(at.panel.book(new AtInstant(PanelFixture.TEN.plus(Duration.ofDays(1)))))
+                .status()
+                .meeting());
+
+    Optional<Integer> next =
+        new QueryRunner(db.store(), at.cache, () -> at.now)
+            .find(
+                at.manager,
+                ReadKind.MEETING,
+                request -> {
+                  PackContent content = PackContent.of(request, empty, at.now).orElseThrow();
+                  List<PackRow> withCase = PackPreparer.of(request, listed, content).packs();
+                  return Optional.of(
+                      new PackPreparer(request, empty, content, withCase).nextNumber());
+                });
+
+    assertThat(next).contains(2);
+  }
+
+  @Test
+  void keeps_a_case_that_is_closed_as_a_mistake_in_its_sent_pack(TestStore db) {
+    Fixture at = new Fixture(db);
+    PackView sent = sent(at);
+
+    at.onCase("manager", at.reference, new ReviewCommand.VoidCase(Optional.empty(), "Sent twice."));
+
+    assertUnchanged(at, sent);
+    assertThat(packOf(at, "director")).contains("Alex fell.");
   }
 }
