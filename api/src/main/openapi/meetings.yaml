@@ -1220,7 +1220,7 @@ components:
       properties:
         answers: { $ref: "#/components/schemas/AnswerMap" }
         cases:
-          description: Answers of yes or no that differ between the cases on the agenda. Each overrides `answers` for its case.
+          description: Answers of yes or no that differ between the cases on the agenda. Each overrides `answers` for its case. A reference that is repeated or is not on the agenda is refused.
           type: array
           items:
             type: object

@@ -8,12 +8,17 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PackCommand;
+import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.packs.PackDispatch;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.messaging.mail.EmailAvailability;
@@ -45,25 +50,45 @@ public class MeetingPacksResource extends AbstractPacksResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @Heavy
   public Response send(JsonRequest json) {
-    PackCommand.SendPack command = new PackCommand.SendPack(answers(json));
+    MeetingView meeting = requireDispatch().meeting();
+    PackCommand.SendPack command =
+        command(
+            json,
+            FrameworkAnswerParsers.questions(meeting.framework()),
+            meeting.cases().values().stream().map(MeetingView.CaseLabel::reference).toList());
     CommandOptions options = commandOptions().idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.okWithoutETag(
         packs.send(user(), target(), command, options), this::response);
   }
 
-  private Map<String, Value> answers(JsonRequest json) {
-    var parsers = FrameworkAnswerParsers.questions(requireDispatch().meeting().framework());
+  /**
+   * Parses the answers for all cases and for single ones. Errors are collected in the request.
+   *
+   * @param onAgenda the references of the cases that the sender sees on the agenda
+   */
+  static PackCommand.SendPack command(
+      JsonRequest json, JsonAnswerParser parsers, List<String> onAgenda) {
     Map<String, Value> answers = new HashMap<>(parsers.parseAll(json, "answers"));
-    json.objects(
-            "cases", each -> Map.entry(each.text("reference"), parsers.parseAll(each, "answers")))
-        .forEach(
-            ofCase ->
-                ofCase
-                    .getValue()
-                    .forEach(
-                        (id, answer) ->
-                            answers.put(PackCommand.SendPack.keyFor(id, ofCase.getKey()), answer)));
+    Set<String> unanswered = new HashSet<>(onAgenda);
+    json.objects("cases", each -> answersOfCase(each, parsers, unanswered))
+        .forEach(answers::putAll);
+    return new PackCommand.SendPack(answers);
+  }
+
+  private static Map<String, Value> answersOfCase(
+      JsonRequest json, JsonAnswerParser parsers, Set<String> unanswered) {
+    String reference = json.text("reference");
+    if (!reference.isEmpty() && !unanswered.remove(reference)) {
+      json.addError(
+          "reference",
+          "is not on the agenda, or is given twice.",
+          "Name each case once, by its reference on the agenda.");
+    }
+    Map<String, Value> answers = new HashMap<>();
+    parsers
+        .parseAll(json, "answers")
+        .forEach((id, answer) -> answers.put(PackCommand.SendPack.keyFor(id, reference), answer));
     return answers;
   }
 
