@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.lists.ListRows;
@@ -380,5 +381,19 @@ class MeetingPageFactoryTest {
                 + ". Late papers were sent on "
                 + LondonTime.format(late)
                 + ".");
+  }
+
+  @Test
+  void do_not_tell_a_conflicted_member_that_a_meeting_with_one_case_has_none() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView whole = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+    MeetingView conflicted = RecordCopy.with(whole, "status", whole.status().only(Set.of()));
+    MeetingView empty = RecordCopy.with(conflicted, "order", MeetingViewFixture.order(List.of()));
+
+    assertThat(MeetingPages.withoutCases(conflicted, CasePageFixture.NOW))
+        .contains("There are no cases on the agenda that you have access to.")
+        .doesNotContain("To add one", "T-2026-0001");
+    assertThat(MeetingPages.withoutCases(empty, CasePageFixture.NOW))
+        .contains("There are no cases on the agenda. To add one");
   }
 }

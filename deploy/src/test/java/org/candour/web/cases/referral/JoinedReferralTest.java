@@ -412,4 +412,23 @@ class JoinedReferralTest {
     assertThat(search(mo, "11/6/2019")).isEmpty();
     assertThat(search(mo, "Varga 10/6/2019")).isEmpty();
   }
+
+  @Test
+  void its_file_has_the_referrals_sender_and_date_and_a_later_file_has_its_own() throws Exception {
+    String duplicate = deeRefers();
+    done(
+        desk.attachments.attach(
+            mo, new AttachmentTarget.InCase(duplicate), textFile("Notes.txt", "Her notes."), NOW));
+    done(join(mo, duplicate, List.of()));
+    desk.waitDays(1);
+    done(
+        desk.attachments.attach(
+            mo, new AttachmentTarget.InCase(kept), textFile("Plan.txt", "Our plan."), NOW));
+
+    assertThat(desk.filesOf(mo, kept))
+        .extracting(file -> file.name() + ": " + file.provenance())
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).isEqualTo("Notes.txt: Sent by the referrer on 2 June 2026"),
+            line -> assertThat(line).startsWith("Plan.txt: Attached by Mo, 4 June 2026"));
+  }
 }

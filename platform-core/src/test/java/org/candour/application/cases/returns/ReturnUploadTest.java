@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.engine.reports.ReportBoxIds;
@@ -422,5 +424,35 @@ class ReturnUploadTest {
         done(asked.uploads().reopen(asked.view("manager"), second.file().token()));
     assertThat(reopened.reading().values()).isNotEmpty().isEqualTo(second.reading().values());
     assertThat(asked.save(reopened).toString()).contains("already been received");
+  }
+
+  @Test
+  void gives_its_file_the_sender_and_day_that_the_business_unit_recorded(TestStore db)
+      throws IOException {
+    Asked then = Asked.on(db, false);
+    LocalDate received = LondonTime.dayOf(then.panel().now()).plusDays(1);
+    Asked asked =
+        new Asked(
+            new PanelFixture(db, then.panel().now().plus(Duration.ofDays(3))),
+            then.framework(),
+            then.at());
+
+    done(asked.save(asked.uploadLetter("manager"), Optional.of(received)));
+
+    assertThat(asked.returns("manager").files())
+        .extracting(FileView::provenance)
+        .containsExactly("Sent by Priya Nair on " + LondonTime.format(received));
+  }
+
+  @Test
+  void gives_its_file_the_name_of_the_agencys_own_uploader(TestStore db) throws IOException {
+    Asked asked = Asked.on(db, false);
+
+    done(asked.save(asked.uploadLetter("clerk")));
+
+    assertThat(asked.returns("manager").files())
+        .extracting(FileView::provenance)
+        .containsExactly(
+            "Sent by clerk on " + LondonTime.format(LondonTime.dayOf(asked.panel().now())));
   }
 }

@@ -4,6 +4,7 @@ import static org.candour.web.TestPageRenderer.flowOf;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingViewFixture;
@@ -57,6 +58,32 @@ public final class MeetingPages {
         business
             .item(item)
             .map(open -> ItemPage.of(business, open, List.of(), List.of(), List.of())),
+        PackStatus.NONE);
+  }
+
+  /** Renders it for a reader who can add business, and sees no item. */
+  public static String withoutCases(MeetingView view, Instant now) {
+    BusinessView business =
+        new BusinessView(
+            view.caller(),
+            view.status(),
+            Objects.requireNonNull(view.framework().bodies().get(view.status().body())),
+            List.of(),
+            view.order(),
+            0,
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            true,
+            view.names(),
+            now,
+            "");
+    return html(
+        MeetingScreen.of(view, Optional.of(business), "", now),
+        FormData.empty(),
+        Optional.empty(),
+        Optional.empty(),
         PackStatus.NONE);
   }
 
