@@ -301,7 +301,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
             .filter(step -> deadline(step).isPresent())
             .sorted(Comparator.comparing(step -> deadline(step).orElseThrow()))
             .limit(MAX_NEXT_STEPS)
-            .map(step -> step.step().doneName() + dueDate(step))
+            .map(step -> milestone(step.step()) + dueDate(step))
             .toList();
     if (!next.isEmpty()) {
       body.add(
@@ -310,6 +310,11 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
               "This letter does not ask you to do anything. We will contact you separately if we need your help. We are working to these dates:"));
       body.add(new Passage.Points(next));
     }
+  }
+
+  /** What an agency's step is called once it is done describes only one agency's return. */
+  private static String milestone(Step step) {
+    return step.owner() instanceof Owner.ByAgency ? step.name() : step.doneName();
   }
 
   private String withoutDecision() {
