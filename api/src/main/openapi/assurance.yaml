@@ -1349,13 +1349,14 @@ components:
         addressedBy: { type: array, items: { type: string, maxLength: 200 }, description: "The ids of recommendations and actions of the review." }
     ClassifyFinding:
       type: object
-      description: Replaces everything about a finding except its text.
+      description: Replaces how a finding is filed, and corrects its words if `text` is given. It keeps its id and date.
       required: [do, review, finding, themes]
       additionalProperties: false
       properties:
         do: { type: string, enum: [classify-finding] }
         review: { type: string, maxLength: 200 }
         finding: { type: string, maxLength: 200 }
+        text: { type: string, maxLength: 2000, description: "Its new words. Only the business unit can reword a finding that is shared." }
         themes: { type: array, items: { type: string, maxLength: 200 } }
         goodPractice: { type: boolean }
         repeated: { type: boolean }

@@ -145,7 +145,7 @@ class CanaryCoverageTest {
           Map.entry(
               Canary.RELEASE_REASON,
               "ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
-          Map.entry(Canary.FINDING, "RecordFinding FindingRecorded"),
+          Map.entry(Canary.FINDING, "RecordFinding ClassifyFinding FindingRecorded"),
           Map.entry(Canary.LEARNING_EVENT, "ArrangeLearningMeeting LearningMeetingArranged"),
           Map.entry(Canary.ATTENDEE, "NameAttendee AttendeeNamed"),
           Map.entry(Canary.BRIEFING, "ConfirmLearningShared LearningShared"),

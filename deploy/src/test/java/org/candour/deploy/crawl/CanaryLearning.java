@@ -15,9 +15,17 @@ record CanaryLearning(CanaryCase subject) {
 
   /** Only the respondent's agency is invited to the event. */
   void findingAndEvent() {
+    String finding =
+        onCase(
+                subject.caseUrl(),
+                "'record-finding', 'text': '$FINDING %s', 'themes': ['neglect'], 'matchReason': '$SHARING_REASON'",
+                subject.caseUrl().replaceAll(".*/", ""))
+            .at("/reviews/0/items/0/item/id")
+            .asText();
     onCase(
         subject.caseUrl(),
-        "'record-finding', 'text': '$FINDING %s', 'themes': ['neglect'], 'matchReason': '$SHARING_REASON'",
+        "'classify-finding', 'finding': '%s', 'text': '$FINDING %s again', 'themes': ['neglect'], 'matchReason': '$SHARING_REASON'",
+        finding,
         subject.caseUrl().replaceAll(".*/", ""));
     for (String agency : subject.ids("agency of " + Role.RESPONDENT).stream().limit(1).toList()) {
       String id =

@@ -174,7 +174,7 @@ class LearningTest {
         MANAGER,
         reference,
         new LearningCommand.ClassifyFinding(
-            REVIEW, own.id(), own.themes(), true, true, true, List.of()));
+            REVIEW, own.id(), own.themes(), true, true, true, List.of(), Optional.empty()));
 
     assertThat(search(TRAINER, "", "bruise"))
         .extracting(

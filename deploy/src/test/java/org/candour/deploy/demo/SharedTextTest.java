@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.candour.api.assurance.learning.LearningCommandParser;
 import org.candour.api.cases.CaseCommandParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.meetings.business.BusinessCommandParser;
@@ -69,11 +70,13 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.DelayKind;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.meetings.BusinessItem;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AutoClose;
@@ -120,7 +123,7 @@ class SharedTextTest {
     String id = new LearningJournal(history(reference)).findings().get(0).id();
     LearningCommand share =
         new LearningCommand.ClassifyFinding(
-            REVIEW, id, List.of("neglect"), false, false, true, List.of());
+            REVIEW, id, List.of("neglect"), false, false, true, List.of(), Optional.empty());
 
     assertRefused(casework.learning().execute(UNIT, reference, share, NOW), "“Quennell”");
     assertThat(sharedFindings()).doesNotContain("Quennell");
@@ -128,6 +131,76 @@ class SharedTextTest {
     fixture.onLearning(UNIT, reference, share);
     assertThat(sharedFindings()).contains("Quennell");
     assertThat(history(reference).toString()).contains("It is someone else.");
+  }
+
+  private static ReviewFinding onlyFinding(String reference) {
+    List<ReviewFinding> all = new LearningJournal(history(reference)).findings();
+    assertThat(all).hasSize(1);
+    return all.get(0);
+  }
+
+  private static Outcome<?> reword(
+      TenantUser by, String reference, String text, boolean shared, CommandOptions options) {
+    String request =
+        "{'do': 'classify-finding', 'review': 'review-1', 'themes': ['neglect'], 'finding': '%s', 'text': '%s', 'shared': %s}"
+            .formatted(onlyFinding(reference).id(), text, shared);
+    return casework
+        .learning()
+        .execute(by, reference, LearningCommandParser.read(json(request), false), options);
+  }
+
+  @Test
+  void is_checked_in_each_new_wording_of_a_finding() {
+    String reference = refer("Ysolt Brack");
+    done(finding(reference, "Ysolt was not heard.", true, CONFIRMED));
+    ReviewFinding first = onlyFinding(reference);
+
+    assertRefused(reword(UNIT, reference, "Brack was not heard.", true, NOW), "“Brack”");
+    done(reword(UNIT, reference, "Nobody asked Fenwick.", true, NOW));
+    assertThat(onlyFinding(reference))
+        .isEqualTo(
+            new ReviewFinding(
+                first.sequence(), first.day(), "Nobody asked Fenwick.", first.filed()));
+    assertThat(sharedFindings()).contains("Nobody asked Fenwick.").doesNotContain("Ysolt");
+
+    done(onCase(reference, "{'do': 'record-facts', 'facts': {'subject-name': 'Ys Fenwick'}}", NOW));
+    assertThat(sharedFindings()).doesNotContain("Fenwick");
+    assertThat(referred(reference)).hasSize(1);
+
+    done(reword(UNIT, reference, "Nobody asked the lodger.", true, NOW));
+    assertThat(sharedFindings()).contains("the lodger");
+    assertThat(referred(reference)).isEmpty();
+    fixture.eraseText(UNIT, reference, "the lodger");
+    assertThat(sharedFindings()).doesNotContain("the lodger", "Fenwick", "Ysolt");
+  }
+
+  @Test
+  void is_checked_in_the_latest_wording_of_a_finding_when_it_is_shared() {
+    String reference = refer("Emeric Tolland");
+    done(finding(reference, "Nobody visited.", false, NOW));
+    done(reword(UNIT, reference, "Tolland had no visit.", false, CONFIRMED));
+
+    assertRefused(reword(UNIT, reference, "Tolland had no visit.", true, NOW), "“Tolland”");
+  }
+
+  @Test
+  void is_reworded_in_a_finding_by_any_full_reader_until_it_is_shared() {
+    String reference = refer("Corin Maddox");
+    TenantUser reader = user("helen-marsh");
+    done(finding(reference, "Nobody rang.", false, NOW));
+    done(reword(reader, reference, "Nobody rang back.", false, NOW));
+    assertThat(onlyFinding(reference).text()).isEqualTo("Nobody rang back.");
+    assertRefused(reword(reader, reference, "x".repeat(2001), false, NOW), "2,000 characters");
+    var blank =
+        new CorrectionCommand.Correct(
+            onlyFinding(reference).sequence(), LearningEvent.FINDING, words(" "));
+    assertRefused(fixture.attempt(UNIT, reference, blank), "Enter the finding");
+    assertRefused(
+        reword(user("imran-qureshi"), reference, "All was well.", false, NOW), "Scrutineers");
+
+    done(reword(UNIT, reference, "Nobody rang back.", true, NOW));
+    assertRefused(reword(reader, reference, "All was well.", true, NOW), "Only the business unit");
+    done(reword(reader, reference, "Nobody rang back.", true, NOW));
   }
 
   @Test
@@ -246,6 +319,10 @@ class SharedTextTest {
 
     assertRefused(
         action(reference, "The uncle’s phone is watched.", CONFIRMED), "an agency has restricted");
+    done(finding(reference, "Calls were not checked.", false, NOW));
+    assertRefused(
+        reword(UNIT, reference, "The uncle’s phone is watched.", false, CONFIRMED),
+        "an agency has restricted");
     assertRefused(item(UNIT, "The uncle’s phone is watched", NOW), "an agency has restricted");
   }
 

@@ -107,7 +107,7 @@ final class CaseEventValidator {
     } else if (event instanceof DecisionEvent decisionEvent) {
       DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
-      CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
+      CorrectionEventValidator.validate(correctionEvent, context, caseFile, readership, result);
     } else if (event instanceof ScrutinyAuditEvent auditEvent) {
       ScrutinyAuditValidator.validate(auditEvent, context, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {

@@ -219,7 +219,9 @@ public record Correctability(JournalEvent event, Assessment assessment) {
               .withRemedy("Withdraw the entry and record it again."));
     }
     if (event instanceof LearningEvent learning
-        && !(field.equals(Corrected.WITHDRAWN) && learning.canBeWithdrawn())) {
+        && !(field.equals(Corrected.WITHDRAWN) && learning.canBeWithdrawn())
+        && !(learning instanceof LearningEvent.FindingRecorded
+            && field.equals(LearningEvent.FINDING))) {
       return Optional.of(
           Reason.integrity("field", "This entry cannot be changed in the history.")
               .withRemedy(

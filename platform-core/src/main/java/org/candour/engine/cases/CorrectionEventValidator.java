@@ -11,9 +11,13 @@ final class CorrectionEventValidator {
   private CorrectionEventValidator() {}
 
   static void validate(
-      CorrectionEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
+      CorrectionEvent event,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult result) {
     if (event instanceof Corrected corrected) {
-      CorrectionValidator.validate(corrected, context, caseFile, result);
+      CorrectionValidator.validate(corrected, context, caseFile, readership, result);
     } else if (event instanceof MeetingRecordAnswered recordAnswered) {
       new MeetingRecordResponseValidator(recordAnswered, context, caseFile, result).validate();
     } else {

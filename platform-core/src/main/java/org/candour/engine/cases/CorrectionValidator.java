@@ -10,6 +10,7 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -38,7 +39,11 @@ final class CorrectionValidator {
   private CorrectionValidator() {}
 
   static void validate(
-      Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
+      Corrected corrected,
+      CaseContext context,
+      CaseFile caseFile,
+      Readership readership,
+      ValidationResult result) {
     Optional<KnownEntry> known =
         caseFile.journal().asOf(context.assessment().knownAt()).find(corrected.sequence());
     if (known.isEmpty()) {
@@ -47,7 +52,13 @@ final class CorrectionValidator {
               .withRemedy("Select an entry from the history."));
       return;
     }
-    requirePermissionToCorrect(known.get().entry(), context, caseFile, result);
+    if (known.get().event() instanceof LearningEvent.FindingRecorded finding
+        && corrected.field().equals(LearningEvent.FINDING)) {
+      new LearningValidator(context, caseFile, readership, result)
+          .validateRewording(finding, corrected);
+    } else {
+      requirePermissionToCorrect(known.get().entry(), context, caseFile, result);
+    }
     if (known.get().withdrawn()) {
       result.addViolation(
           Reason.integrity("place", "That entry has already been withdrawn.")

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.learning.Themes;
 import org.candour.domain.rule.Reason;
@@ -52,6 +53,28 @@ record LearningValidator(
       validateFinding(event, journal);
       validateMeeting(event, journal);
       validateCourse(event, review.get(), journal.course(event.review()));
+    }
+  }
+
+  /**
+   * Whoever could record a finding may reword it. Once it is shared, that is only the business
+   * unit, which chose the words that the whole partnership reads.
+   */
+  void validateRewording(
+      LearningEvent.FindingRecorded finding, CorrectionEvent.Corrected correction) {
+    validate(
+        new LearningEvent.FindingRecorded(
+            finding.review(), finding.finding(), correction.answers()));
+    boolean shared =
+        new LearningJournal(caseFile.journal())
+            .finding(finding.finding())
+            .filter(found -> found.filed().shared())
+            .isPresent();
+    if (shared && !context.isBusinessUnit()) {
+      result.addViolation(
+          Reason.authority(
+                  "Only the business unit can reword a finding that is shared with the whole partnership.")
+              .withRemedy("Ask the business unit to change it."));
     }
   }
 

@@ -74,7 +74,8 @@ public record LearningCommandParser(JsonRequest json, String review, boolean han
         json.flag("goodPractice"),
         json.flag("repeated"),
         json.flag("shared"),
-        list("addressedBy"));
+        list("addressedBy"),
+        json.optionalNarrative("text"));
   }
 
   private LearningCommand classifyRecommendation() {

@@ -133,6 +133,29 @@ class LearningPagesTest {
   }
 
   @Test
+  void the_form_rewords_a_finding_and_keeps_the_rest_of_it() {
+    fixture.onLearning(MANAGER, course, recordFinding("Yaks strayd.", false, "discharge"));
+    CaseLearning.Entry before = findingAbout("Yaks");
+    LearningRoute form = form(course, FindingForm.NAME, before.item().id());
+    assertThat(show(form, form.initial())).containsPattern("Yaks strayd.\\s*</textarea>");
+
+    FormData typed = form.initial().with(LearningEvent.FINDING, "Yaks strayed.");
+    fixture.onLearning(MANAGER, course, form.command().apply(typed));
+
+    assertThat(findingAbout("Yaks strayed.").item())
+        .usingRecursiveComparison()
+        .ignoringFields("text")
+        .isEqualTo(before.item());
+  }
+
+  private static CaseLearning.Entry findingAbout(String words) {
+    return learning(course).reviews().get(0).entries().stream()
+        .filter(entry -> entry.item().text().contains(words))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void an_unchanged_form_saves_what_was_there() {
     CaseLearning.OfReview before = learning(review).reviews().get(0);
     for (LearningRoute form :

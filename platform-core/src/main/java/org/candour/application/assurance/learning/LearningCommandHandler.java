@@ -27,6 +27,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -64,6 +65,8 @@ record LearningCommandHandler(
       removeComment(remove, review);
     } else if (command instanceof LearningCommand.RecordLearningAttendance attendance) {
       recordAttendance(attendance, review);
+    } else if (command instanceof LearningCommand.ClassifyFinding change) {
+      append(changeFinding(change, new LearningJournal(view.history())));
     } else {
       append(eventsFor(command));
     }
@@ -94,17 +97,6 @@ record LearningCommandHandler(
               finding.shared(),
               finding.addressedBy()));
     }
-    if (command instanceof LearningCommand.ClassifyFinding classify) {
-      return List.of(
-          new LearningEvent.FindingClassified(
-              review,
-              classify.finding(),
-              classify.themes(),
-              classify.goodPractice(),
-              classify.repeated(),
-              classify.shared(),
-              classify.addressedBy()));
-    }
     if (command instanceof LearningCommand.ClassifyRecommendation classify) {
       return List.of(
           new LearningEvent.RecommendationClassified(
@@ -120,6 +112,33 @@ record LearningCommandHandler(
       return List.of(link(link));
     }
     return participants((LearningCommand.AddParticipants) command);
+  }
+
+  /** Words that the user was shown, and has sent back unchanged, are not corrected. */
+  private static List<JournalEvent> changeFinding(
+      LearningCommand.ClassifyFinding command, LearningJournal shown) {
+    List<JournalEvent> events = new ArrayList<>();
+    Optional<Value> words = command.text().map(LearningCommandHandler::text);
+    shown
+        .finding(command.finding())
+        .filter(finding -> words.isPresent() && !words.get().equals(text(finding.text())))
+        .ifPresent(
+            finding ->
+                events.add(
+                    new CorrectionEvent.Corrected(
+                        finding.sequence(),
+                        LearningEvent.FINDING,
+                        Map.of(LearningEvent.FINDING, words.orElseThrow()))));
+    events.add(
+        new LearningEvent.FindingClassified(
+            command.review(),
+            command.finding(),
+            command.themes(),
+            command.goodPractice(),
+            command.repeated(),
+            command.shared(),
+            command.addressedBy()));
+    return events;
   }
 
   private JournalEvent arrange(LearningCommand.ArrangeLearningMeeting command) {

@@ -28,9 +28,13 @@ public sealed interface LearningCommand extends Command {
       List<String> addressedBy)
       implements LearningCommand {}
 
-  /** Replaces everything about a finding except its text. */
+  /**
+   * Replaces how a finding is filed, and can correct its words. It keeps its id and date.
+   *
+   * @param text empty to leave its words as they are
+   */
   @Stored("ClassifyFinding")
-  @CommandLabel("Change the themes of a finding")
+  @CommandLabel("Change a finding")
   record ClassifyFinding(
       String review,
       String finding,
@@ -38,7 +42,8 @@ public sealed interface LearningCommand extends Command {
       boolean goodPractice,
       boolean repeated,
       boolean shared,
-      List<String> addressedBy)
+      List<String> addressedBy,
+      Optional<String> text)
       implements LearningCommand {}
 
   @Stored("ClassifyRecommendation")

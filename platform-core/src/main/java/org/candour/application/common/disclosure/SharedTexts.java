@@ -22,6 +22,7 @@ import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.FileEvent;
@@ -180,7 +181,10 @@ public final class SharedTexts {
     return passages;
   }
 
-  /** Filing a finding again while it stays shared does not widen its audience. */
+  /**
+   * Filing a finding again while it stays shared does not widen its audience. What was confirmed of
+   * its earlier words does not cover new ones.
+   */
   private long sharedSince(JournalEntry entry) {
     long since = proposalAdoptedBy(entry).orElse(entry.sequence());
 
@@ -192,6 +196,7 @@ public final class SharedTexts {
           since = filed.shared() ? Math.min(since, earlier.sequence()) : entry.sequence();
         }
       }
+      since = Math.max(since, wording(latest.finding()).map(JournalEntry::sequence).orElse(0L));
     }
     return since;
   }
@@ -223,11 +228,29 @@ public final class SharedTexts {
     if (!(event instanceof LearningEvent.FindingClassified filed)) {
       return event.answers();
     }
-    return events(LearningEvent.FindingRecorded.class)
-        .filter(finding -> filed.shared() && finding.finding().equals(filed.finding()))
-        .findFirst()
-        .map(JournalEvent::answers)
+    return wording(filed.finding())
+        .filter(entry -> filed.shared())
+        .map(entry -> entry.event().answers())
         .orElse(Map.of());
+  }
+
+  /** Returns the entry that gave a finding its present words. */
+  private Optional<JournalEntry> wording(String finding) {
+    return journal.stream()
+        .filter(entry -> findingWordedBy(entry).filter(finding::equals).isPresent())
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the id of the finding that an entry records or rewords. */
+  private Optional<String> findingWordedBy(JournalEntry entry) {
+    boolean rewords =
+        entry.event() instanceof CorrectionEvent.Corrected correction
+            && correction.field().equals(LearningEvent.FINDING)
+            && entry.effective()
+            && !entry.isRedaction();
+    return (rewords ? amended(entry.event()) : Optional.of(entry.event()))
+        .filter(LearningEvent.FindingRecorded.class::isInstance)
+        .map(event -> ((LearningEvent.FindingRecorded) event).finding());
   }
 
   /** The minutes of a case's item are read only by that case's readers. */
@@ -363,11 +386,11 @@ public final class SharedTexts {
         .active()
         .map(KnownEntry::entry)
         .filter(entry -> !isReworded(entry, changes))
-        .filter(
-            entry -> isShared(entry) && !(entry.event() instanceof LearningEvent.FindingRecorded))
+        .filter(this::isShared)
         .filter(
             entry ->
-                !(entry.event() instanceof LearningEvent.FindingClassified)
+                !(entry.event() instanceof LearningEvent.FindingClassified
+                        || findingWordedBy(entry).isPresent())
                     || sharing.contains(entry.sequence()))
         .toList();
   }
@@ -392,9 +415,15 @@ public final class SharedTexts {
                             && changed.item().equals(change.item()))));
   }
 
+  /** Returns the latest entry that files a finding or, if it is shared, that rewords it. */
   private Optional<JournalEntry> filing(ReviewFinding finding) {
     return journal.stream()
-        .filter(entry -> entry.event().equals(finding.filed()))
+        .filter(
+            entry ->
+                entry.event() instanceof LearningEvent.FindingClassified filed
+                    ? entry.effective() && filed.finding().equals(finding.id())
+                    : finding.filed().shared()
+                        && findingWordedBy(entry).filter(finding.id()::equals).isPresent())
         .reduce((earlier, later) -> later);
   }
 

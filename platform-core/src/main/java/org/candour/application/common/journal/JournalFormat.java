@@ -33,6 +33,7 @@ import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.ImportPeople;
+import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.PublicReferralCommand;
@@ -188,6 +189,7 @@ public final class JournalFormat {
             .addMixIn(ContactCommand.RecordContact.class, RecordContactMixin.class)
             .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
             .addMixIn(AgendaCommand.DisagreeOnItem.class, DisagreeOnItemMixin.class)
+            .addMixIn(LearningCommand.ClassifyFinding.class, ClassifyFindingMixin.class)
             .build();
     subtypes(mapper, JournalEvent.class);
     subtypes(mapper, Value.class);
@@ -435,6 +437,11 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> type();
+  }
+
+  interface ClassifyFindingMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> text();
   }
 
   interface EndAppointmentMixin {

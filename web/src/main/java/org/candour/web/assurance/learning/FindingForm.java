@@ -24,8 +24,8 @@ import org.candour.web.common.form.FormPage;
 import org.candour.web.common.form.FormView;
 
 /**
- * Records a finding in two stages, so that earlier ones are seen before it is saved, or changes how
- * one is filed.
+ * Records a finding in two stages, so that earlier ones are seen before it is saved, or changes the
+ * words of one and how it is filed.
  *
  * @param existing empty for a new finding
  */
@@ -53,6 +53,7 @@ record FindingForm(
   public record View(
       LearningTarget target,
       Optional<ReviewFinding> existing,
+      boolean asksText,
       boolean compared,
       CheckboxOptions themes,
       CheckboxOptions responses,
@@ -68,7 +69,7 @@ record FindingForm(
   LearningRoute route() {
     FormFlow flow =
         FormFlow.of(this::page)
-            .controls(existing.isEmpty() ? List.of(TEXT) : List.of())
+            .controls(asksText() ? List.of(TEXT) : List.of())
             .controls(GOOD_PRACTICE, THEMES, REPEATED.onlyIf(this::isToBeSaved), ADDRESSED_BY)
             .controls(target.learning().canShareFindings() ? List.of(SHARED) : List.of());
     return new LearningRoute(
@@ -88,11 +89,22 @@ record FindingForm(
 
   private static FormData stored(ReviewFinding finding) {
     return FormData.empty()
+        .with(TEXT.name(), finding.text())
         .with(THEMES.name(), finding.filed().themes())
         .with(ADDRESSED_BY.name(), finding.filed().addressedBy())
         .with(GOOD_PRACTICE.name(), finding.filed().goodPractice() ? "good" : "improve")
         .with(REPEATED.name(), finding.filed().repeated() ? "yes" : "no")
         .with(SHARED.name(), finding.filed().shared() ? "yes" : "");
+  }
+
+  /** Words that have been erased are not asked for again. */
+  private boolean asksText() {
+    return existing
+        .map(
+            finding ->
+                !finding.text().isEmpty()
+                    && (!finding.filed().shared() || target.learning().canShareFindings()))
+        .orElse(true);
   }
 
   private boolean isCompared(FormData data) {
@@ -113,6 +125,7 @@ record FindingForm(
         new View(
             target,
             existing,
+            asksText(),
             compared,
             CheckboxOptions.ofThemes(target.learning().themes(), currentThemes),
             responses(),
@@ -167,7 +180,14 @@ record FindingForm(
             : existing.filter(finding -> finding.filed().shared()).isPresent();
     return existing.isPresent()
         ? new LearningCommand.ClassifyFinding(
-            review, existing.get().id(), themes, good, repeated, shared, addressedBy)
+            review,
+            existing.get().id(),
+            themes,
+            good,
+            repeated,
+            shared,
+            addressedBy,
+            asksText() ? Optional.of(TEXT.get(data)) : Optional.empty())
         : new LearningCommand.RecordFinding(
             review, TEXT.get(data), themes, good, repeated, shared, addressedBy);
   }

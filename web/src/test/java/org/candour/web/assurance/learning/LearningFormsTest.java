@@ -74,7 +74,7 @@ class LearningFormsTest {
             render(
                 "finding",
                 new FindingForm.View(
-                    fromReport, Optional.empty(), false, options, options, List.of())))
+                    fromReport, Optional.empty(), true, false, options, options, List.of())))
         .contains("form=report-finding", "/audit/report/sections/analysis\">Back to the report");
     assertThat(fromReport.urlAfter(TestPageRenderer.formData("kind", "good")))
         .endsWith("/sections/strengths");

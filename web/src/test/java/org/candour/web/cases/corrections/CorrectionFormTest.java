@@ -194,7 +194,7 @@ class CorrectionFormTest {
   }
 
   @Test
-  void a_finding_can_only_be_withdrawn() {
+  void a_finding_can_be_withdrawn_but_keeps_its_date() {
     CaseView view = CasePageFixture.any().view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
     JournalEvent recorded = new LearningEvent.FindingRecorded("review-1", "finding-1", Map.of());
