@@ -47,6 +47,7 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.PdfPrinter;
 import org.candour.document.write.pdf.PlainPassages;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
@@ -141,7 +142,7 @@ class ReportWordingTest {
         .doesNotContain("The child was looked after", "Referral, as at 19 May 2026\nEdited")
         .contains(
             "As at 10 Jun 2026",
-            "None.",
+            "Schools and colleges\nRepresented at the meeting by Peter Lowe.",
             "Neil Carver, NHS Black Country Integrated Care Board (attended as a deputy)")
         .containsSubsequence("Who decided", "Jo Stanton", "Present without a vote", "Peter Lowe");
     softly
@@ -170,6 +171,34 @@ class ReportWordingTest {
             "does not ask you to do anything")
         .doesNotContain("Publish the");
     softly.assertAll();
+  }
+
+  @Test
+  void says_only_once_that_no_immediate_action_is_needed() {
+    String reference = decidedInDudley();
+    add(reference, "immediate-safety", "", Map.of("immediate-action", "none"));
+    assertThat(safety(reference)).contains("Immediate action needed\nNo").doesNotContain("None.");
+
+    add(reference, "immediate-safety", "", Map.of("immediate-action", "Ring his carer."));
+    assertThat(safety(reference)).contains("Ring his carer.");
+
+    add(reference, "immediate-safety", "", Map.of("immediate-action", "none"));
+    long decision =
+        report(DUDLEY, reference)
+            .review()
+            .step("rapid-review")
+            .orElseThrow()
+            .sequence()
+            .orElseThrow();
+    demo.onCase(
+        DUDLEY,
+        reference,
+        new CorrectionCommand.Correct(decision, "immediate-danger", new Value.YesNo(true)));
+    assertThat(safety(reference)).contains("Immediate action needed\nYes", "None.");
+  }
+
+  private static String safety(String reference) {
+    return text(report(DUDLEY, reference).section("immediate-safety").orElseThrow().passages());
   }
 
   @Test
@@ -263,6 +292,7 @@ class ReportWordingTest {
         .containsSubsequence(
             "Isla is well.",
             "Agrees",
+            "Response given by Imran Qureshi on 10 June 2026.",
             "This response was given before “Reasons” was corrected on 10 June 2026.");
     softly
         .assertThat(text(paper(MK, reference).passages()))

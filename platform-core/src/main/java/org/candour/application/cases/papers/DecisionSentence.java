@@ -24,17 +24,27 @@ public final class DecisionSentence {
   private DecisionSentence() {}
 
   /**
-   * Returns the sentence for the entry that completed a decision or an endorsement.
+   * Returns the sentence for the entry that completed a decision.
    *
    * @param names gives a person's name as the paper prints it
    */
   public static String of(
       CaseView view, StepStatus step, KnownEntry entry, Function<PersonId, String> names) {
+    return sentence("decision", "Decided by ", decider(view, step, entry, names), entry);
+  }
+
+  /** Returns the sentence for an endorsement, whose author responded to a decision of others. */
+  public static String ofResponse(
+      CaseView view, StepStatus step, KnownEntry entry, Function<PersonId, String> names) {
+    return sentence("response", "Response given by ", decider(view, step, entry, names), entry);
+  }
+
+  private static String sentence(String noun, String by, Optional<String> who, KnownEntry entry) {
     if (entry.provenance() == Provenance.OUTSIDE_UNDATED) {
-      return "The date of the decision is not recorded.";
+      return "The date of the " + noun + " is not recorded.";
     }
     String on = " on " + LondonTime.format(entry.happened().day()) + ".";
-    return decider(view, step, entry, names).map("Decided by "::concat).orElse("Recorded") + on;
+    return who.map(by::concat).orElse("Recorded") + on;
   }
 
   /** The author of a reported decision, or of a body's, only recorded it. */

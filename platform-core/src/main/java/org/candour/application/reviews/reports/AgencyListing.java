@@ -41,14 +41,31 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
             (agency, ways) -> {
               if (parts.containsKey(agency)) {
                 others.add(
-                    Passage.Labelled.Row.named(
-                        agency, new Passage.Words(String.join(". ", ways) + ".")));
+                    Passage.Labelled.Row.named(agency, new Passage.Words(sentences(agency, ways))));
               }
             });
     if (!others.isEmpty()) {
       passages.add(new Passage.Labelled(others));
     }
     return passages;
+  }
+
+  private String sentences(String agency, List<String> ways) {
+    return String.join(
+            ". ", material.isPlain() ? Contributions.naming(ways, attendees(agency)) : ways)
+        + ".";
+  }
+
+  private List<String> attendees(String agency) {
+    ReviewRecord record = material.record();
+    return record.review().steps().stream()
+        .filter(step -> material.template().drawsOn(record.review().type(), step.step().id()))
+        .flatMap(record.answers()::meetings)
+        .flatMap(meeting -> meeting.present().stream())
+        .filter(attendee -> attendee.agency().map(record::agencyName).equals(Optional.of(agency)))
+        .map(attendee -> record.personName(attendee.person()))
+        .distinct()
+        .toList();
   }
 
   /** An agency that answered several requests has its text beside the first. */

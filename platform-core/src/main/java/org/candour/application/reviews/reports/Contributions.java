@@ -142,6 +142,20 @@ public record Contributions(Map<String, List<String>> contributed, Map<String, S
     return others;
   }
 
+  /**
+   * Returns an agency's parts with the names of those who attended for it. An agency can be a
+   * category, such as schools, which cannot itself attend.
+   */
+  static List<String> naming(List<String> ways, List<String> attendees) {
+    return ways.stream()
+        .map(
+            way ->
+                way.equals(ATTENDED)
+                    ? "Represented at the meeting by " + Sentence.and(attendees)
+                    : way)
+        .toList();
+  }
+
   /** Returns a reason as it reads outside the table of returns. */
   static String asSentence(String reason) {
     return reason.equals(NOT_RECEIVED) ? "Return not received" : reason;

@@ -7,6 +7,7 @@ import org.candour.application.cases.papers.DecisionSentence;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
@@ -45,7 +46,11 @@ record DecisionPanel(ReportMaterial material) {
     record
         .answers()
         .completion(step)
-        .map(entry -> DecisionSentence.of(record.view(), step, entry, record::personName))
+        .map(
+            entry ->
+                material.isPlain() && step.step() instanceof Step.Endorsement
+                    ? DecisionSentence.ofResponse(record.view(), step, entry, record::personName)
+                    : DecisionSentence.of(record.view(), step, entry, record::personName))
         .ifPresent(sentence -> passages.add(new Passage.Words(sentence)));
     new LaterCorrection(material).after(step).ifPresent(passages::add);
     return new Passage.Labelled.Row(step.step().name(), true, "", passages);

@@ -9,7 +9,9 @@ import org.candour.application.cases.papers.AnswerLayout;
 import org.candour.application.common.sections.ReportText;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.rule.Sentence;
@@ -50,6 +52,9 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
           part(text.source().filter(answer -> !text.quoted()).map(ReviewAnswer::field), text));
     }
     for (ReportQuestion question : section.questions()) {
+      if (repeatsANo(question)) {
+        continue;
+      }
       Optional<Field> field =
           material
               .record()
@@ -68,6 +73,22 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
       }
     }
     return parts;
+  }
+
+  /**
+   * Whether its answer is a bare “none”, and the one yes or no that the policy drafts it from has
+   * already said No. What the policy asks for on page 1 is always printed.
+   */
+  private boolean repeatsANo(ReportQuestion question) {
+    return material.isPlain()
+        && !SuggestedRecommendations.isSomething(section.shownAnswer(question).strip())
+        && !material.template().summary().contains(question.id())
+        && question.sources().stream()
+            .flatMap(id -> material.record().answers().to(id, material.template()))
+            .filter(answer -> answer.field().kind() == FieldKind.YES_NO)
+            .map(answer -> answer.value().open())
+            .toList()
+            .equals(List.of(new Value.YesNo(false)));
   }
 
   private boolean isAccount(Field question) {
