@@ -717,6 +717,7 @@ components:
       x-record: org.candour.api.reporting.board.ReviewLogResponse$EntryResponse
       properties:
         onTime: { description: "Whether it met its first time limit. After a late referral, that is the national Panel's earlier date." }
+        signedOffAgain: { description: "When its report was last signed off, if it was corrected after `signedOff`." }
         withdrawn: { description: "When its report was withdrawn, unless it has been published again." }
     PeriodReports:
       x-record: org.candour.api.reporting.periodreports.PeriodReportsResponse

@@ -20,7 +20,11 @@ record ReviewLogChecks(Reading reading) {
     for (ReviewLog.Entry entry : log.entries()) {
       TalliedReview review = reading.tally().review(entry.review().reference());
       for (String column : ReviewLog.COLUMNS) {
-        Object shown = entry.cells().get(ReviewLog.COLUMNS.indexOf(column));
+        // The tally has only the first sign-off, which a corrected report's cell gives in words.
+        Object shown =
+            column.equals("Signed off") && entry.signedOffAgain().isPresent()
+                ? entry.review().signedOff().orElseThrow()
+                : entry.cells().get(ReviewLog.COLUMNS.indexOf(column));
         tallied(review, column, entry.today(), log.year().last())
             .ifPresent(
                 cell ->

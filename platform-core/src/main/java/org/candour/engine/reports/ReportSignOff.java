@@ -34,6 +34,18 @@ public final class ReportSignOff {
         : Optional.empty();
   }
 
+  /** Returns the day of the last sign-off of a corrected version, once every one has been given. */
+  public static Optional<LocalDate> dayOfCorrection(ReviewType type, List<StepStatus> steps) {
+    List<StepStatus> signOffs = ofReport(type, steps);
+    return signOffs.stream().allMatch(ReportSignOff::wasGiven)
+        ? signOffs.stream()
+            .filter(status -> status.result().firstMet().isPresent())
+            .flatMap(status -> status.met().stream())
+            .map(EventTime::day)
+            .max(Comparator.naturalOrder())
+        : Optional.empty();
+  }
+
   /** Returns the sign-offs that have yet to be given. */
   public static Stream<Step> awaited(ReviewType type, List<StepStatus> steps) {
     return ofReport(type, steps).stream().filter(status -> !wasGiven(status)).map(StepStatus::step);

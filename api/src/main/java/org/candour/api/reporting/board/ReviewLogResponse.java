@@ -24,6 +24,7 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
       String endorsement,
       Optional<Boolean> onTime,
       Optional<LocalDate> signedOff,
+      Optional<LocalDate> signedOffAgain,
       Optional<LocalDate> published,
       Optional<LocalDate> withdrawn) {}
 
@@ -47,6 +48,7 @@ public record ReviewLogResponse(String year, String coverage, List<EntryResponse
         entry.endorsement(),
         review.limit().flatMap(FirstLimit::onTime),
         review.signedOff(),
+        entry.signedOffAgain(),
         review.published(),
         review.route().withdrawn());
   }

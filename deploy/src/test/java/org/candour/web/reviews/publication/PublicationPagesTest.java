@@ -1,6 +1,7 @@
 package org.candour.web.reviews.publication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.candour.deploy.RenderedPages.TEMPLATES;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.REVIEW;
@@ -8,6 +9,7 @@ import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.words;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileResults;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ContactCommand;
 import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.reporting.board.ReviewLog;
+import org.candour.application.reviews.publication.CopyCheck;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
@@ -28,6 +34,7 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.PublishedFileKind;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.http.PublicUrl;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
@@ -574,5 +581,69 @@ class PublicationPagesTest {
         .containsOnlyOnce(
             "role=\"button\" draggable=\"false\" data-module=\"govuk-button\" href=\"/p/")
         .contains("Prepare the bulletin</a>", "Continue with this publication");
+  }
+
+  private CopyCheck comparison() {
+    return review.view("mo").releases().get(0).search().orElseThrow().copy().orElseThrow();
+  }
+
+  @Test
+  void a_copy_is_compared_once() {
+    prepareCopyOf("This paper is true, and says nothing about anyone.");
+
+    assertThat(comparison().total()).isOne();
+    assertThat(comparison()).isSameAs(comparison());
+  }
+
+  private Object signOffsInTheLog() {
+    ReviewLog log =
+        review.casework.boardOverview().log(review.user("mo"), Optional.empty()).orElseThrow();
+    return log.entries().get(0).cells().get(ReviewLog.COLUMNS.indexOf("Signed off"));
+  }
+
+  @Test
+  void the_review_log_gives_both_sign_offs_of_a_corrected_report() {
+    review.signedOff("Child A was seven.", "whole");
+    assertThat(signOffsInTheLog()).hasToString("2026-06-01");
+
+    review.waitDays(7);
+    review.attachReport("Child A was six.");
+    review.signOff("whole");
+
+    assertThat(signOffsInTheLog())
+        .isEqualTo("1 June 2026. Corrected and signed off again on 8 June 2026");
+  }
+
+  @Test
+  void a_result_is_not_kept_from_a_busy_worker_for_another_tenant_or_after_an_erasure()
+      throws Exception {
+    long entry = review.attachPdf();
+    List<String> file =
+        List.of(
+            review
+                .attachments
+                .list(review.user("mo"), new AttachmentTarget.InCase(review.reference))
+                .orElseThrow()
+                .at(entry)
+                .orElseThrow()
+                .id());
+    FileResults own = new FileResults(review.partnership, review.store);
+    FileResults other = new FileResults(new PartnershipId("elsewhere"), review.store);
+    FileResults.Work<String> busy =
+        () -> {
+          throw new IOException("Busy");
+        };
+
+    assertThatIOException().isThrownBy(() -> result(own, file, busy)).withMessage("Busy");
+    assertThat(result(own, file, () -> "words")).isEqualTo("words");
+    assertThat(result(own, file, busy)).isEqualTo("words");
+    assertThatIOException().isThrownBy(() -> result(other, file, () -> "words"));
+    done(review.eraseFile(entry));
+    assertThatIOException().isThrownBy(() -> result(own, file, () -> "words"));
+  }
+
+  private static String result(
+      FileResults results, List<String> files, FileResults.Work<String> work) throws Exception {
+    return results.get(files, "", String.class, String::length, work);
   }
 }

@@ -1,16 +1,12 @@
 package org.candour.application.cases.files;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.files.FileRepository;
-import org.candour.application.common.store.files.FileRow;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.document.read.text.HiddenContent;
 import org.candour.document.read.text.HiddenKind;
@@ -24,18 +20,6 @@ import org.candour.domain.tenancy.PartnershipId;
  * file keeps its properties, so nothing else may serve it to the public.
  */
 public record PublicFiles(PartnershipId partnership, Store store, FileStorageConfig storage) {
-  private static final long MAX_CACHED_BYTES = 128L << 20;
-
-  /** Many visitors fetch the same report, and each copy takes a worker's turn. */
-  private static final Cache<Key, byte[]> COPIES =
-      Caffeine.newBuilder()
-          .maximumWeight(MAX_CACHED_BYTES)
-          .weigher((Key key, byte[] copy) -> copy.length)
-          .expireAfterAccess(Duration.ofMinutes(10))
-          .build();
-
-  private record Key(PartnershipId partnership, ReleaseRow.PublicFile file) {}
-
   /** Says what stops a file from being published, where it is and how to remove it. */
   public List<String> obstacles(ReleaseRow.PublicFile file) {
     try {
@@ -89,22 +73,10 @@ public record PublicFiles(PartnershipId partnership, Store store, FileStorageCon
     return new FileInspector(partnership, store, storage);
   }
 
+  /** Many visitors fetch the same report, and each copy takes a worker's turn. */
   private byte[] copy(ReleaseRow.PublicFile file) throws IOException, UnreadableFileException {
-    Key key = new Key(partnership, file);
-    if (store
-        .inTransactionWithRetry(
-            tx -> tx.repository(FileRepository.class).find(partnership, file.id()))
-        .flatMap(FileRow::key)
-        .isEmpty()) {
-      COPIES.invalidate(key);
-      throw new IOException("File not found");
-    }
-    byte[] copy = COPIES.getIfPresent(key);
-    if (copy == null) {
-      copy = make(file);
-      COPIES.put(key, copy);
-    }
-    return copy;
+    return new FileResults(partnership, store)
+        .get(List.of(file.id()), file, byte[].class, copy -> copy.length, () -> make(file));
   }
 
   /** A file of which no copy can be made is withheld from then on. */

@@ -99,6 +99,11 @@ public record StoredFileService(Store store, FileStorageConfig storage) {
     return new PublicFiles(partnership, store, storage);
   }
 
+  /** Returns what has already been made from a partnership's files. */
+  public FileResults results(PartnershipId partnership) {
+    return new FileResults(partnership, store);
+  }
+
   /** Deletes a file that is no longer needed. */
   public void remove(PartnershipId partnership, String id) {
     store

@@ -26,6 +26,7 @@ import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.Delay;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -56,12 +57,15 @@ public record ReviewLog(
    * One review, with the answers of those who endorse its decision.
    *
    * @param fullReview its status as a full review, or "No" if it is not one
+   * @param signedOffAgain when its report was last signed off, if it was corrected after the first
+   *     time
    * @param openable whether the reader may open its page
    */
   public record Entry(
       ReviewSummary review,
       String endorsement,
       String fullReview,
+      Optional<LocalDate> signedOffAgain,
       boolean openable,
       LocalDate today,
       ReportPeriod year) {
@@ -133,7 +137,7 @@ public record ReviewLog(
           outcome(),
           endorsement,
           timeliness(),
-          day(review.signedOff()),
+          signOffs(),
           review
               .route()
               .withdrawn()
@@ -141,6 +145,14 @@ public record ReviewLog(
               .orElse(day(review.published())),
           fullReview,
           review.delays().stream().map(Delay::periodText).collect(Collectors.joining("; ")));
+    }
+
+    private Object signOffs() {
+      return review.signedOff().isPresent() && signedOffAgain.isPresent()
+          ? LondonTime.format(review.signedOff().get())
+              + ". Corrected and signed off again on "
+              + LondonTime.format(signedOffAgain.get())
+          : day(review.signedOff());
     }
 
     private static Object day(Optional<LocalDate> day) {
@@ -166,6 +178,7 @@ public record ReviewLog(
                         summaries.forDisplay(review),
                         endorsement(request, review),
                         fullReview(request, figures, review),
+                        signedOffAgain(request, review),
                         summaries.canOpen(review),
                         summaries.day(),
                         year))
@@ -198,6 +211,17 @@ public record ReviewLog(
                 "Concluded in "
                     + ReportPeriod.containing(day, yearBegins, ReportPeriod.YEAR).label())
         .orElse(review.isRunning() ? "Under way" + missed : "Ended unfinished");
+  }
+
+  private static Optional<LocalDate> signedOffAgain(RequestContext request, ReviewSummary review) {
+    if (review.imported() || review.signedOff().isEmpty()) {
+      return Optional.empty();
+    }
+    return request
+        .load(review.subject())
+        .assessment()
+        .review(review.review())
+        .flatMap(status -> ReportSignOff.dayOfCorrection(status.type(), status.steps()));
   }
 
   private static String endorsement(RequestContext request, ReviewSummary review) {

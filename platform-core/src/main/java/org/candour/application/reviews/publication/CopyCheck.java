@@ -3,12 +3,15 @@ package org.candour.application.reviews.publication;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.files.StoredFileService;
 import org.candour.document.read.compare.OriginalWords;
 import org.candour.document.read.compare.WordComparison;
 import org.candour.document.read.text.DocumentText;
 import org.candour.document.read.upload.UploadReader;
 import org.candour.document.worker.FileContent;
 import org.candour.document.worker.UnreadableFileException;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.tenancy.PartnershipId;
 
 /**
  * How the visible words of a PDF copy compare with those of the signed-off version.
@@ -20,8 +23,39 @@ public record CopyCheck(
     List<WordComparison.Difference> differences, int total, Optional<String> notCompared) {
   private static final int MAX_LISTED = 100;
 
-  /** Reads both files in a worker, so call it outside a transaction. */
-  static CopyCheck of(UploadReader reader, FileContent original, String type, FileContent copy) {
+  /** What a result counts for in the cache, besides its words. */
+  private static final int BASE_BYTES = 1 << 10;
+
+  /** Compares two stored files, unless the result is still kept. Call it outside a transaction. */
+  static CopyCheck ofStored(
+      StoredFileService files,
+      PartnershipId partnership,
+      AttachedFile original,
+      AttachedFile copy) {
+    try {
+      return files
+          .results(partnership)
+          .get(
+              List.of(original.id(), copy.id()),
+              original.type(),
+              CopyCheck.class,
+              check -> BASE_BYTES + 2 * check.differences().toString().length(),
+              () ->
+                  of(
+                      new UploadReader(partnership.value()),
+                      files.content(partnership, original.id(), original.length()),
+                      original.type(),
+                      files.content(partnership, copy.id(), copy.length())));
+    } catch (UnreadableFileException e) {
+      return notCompared("Candour could not read one of the two files.");
+    } catch (IOException e) {
+      return notCompared(UploadReader.BUSY + " " + UploadReader.TRY_AGAIN);
+    }
+  }
+
+  /** Reads both files in a worker. It throws if another attempt might succeed. */
+  static CopyCheck of(UploadReader reader, FileContent original, String type, FileContent copy)
+      throws IOException, UnreadableFileException {
     String reading = "the signed-off version";
     try {
       Optional<OriginalWords> words = words(reader, original, type);
@@ -36,9 +70,11 @@ public record CopyCheck(
       List<WordComparison.Difference> all = WordComparison.of(words.get(), pages);
       return new CopyCheck(all.stream().limit(MAX_LISTED).toList(), all.size(), Optional.empty());
     } catch (UnreadableFileException e) {
+      if (e.reason() == UnreadableFileException.Reason.STOPPED
+          || UploadReader.conversionAdvice(e).isPresent()) {
+        throw e;
+      }
       return notCompared("Candour could not read " + reading + ".");
-    } catch (IOException e) {
-      return notCompared(UploadReader.BUSY + " " + UploadReader.TRY_AGAIN);
     }
   }
 

@@ -28,7 +28,6 @@ import org.candour.application.common.store.Store;
 import org.candour.application.common.store.publication.ReleaseRepository;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.meetings.MatterFollowUp;
-import org.candour.document.read.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.PublicationRules;
@@ -110,13 +109,7 @@ public class PublicationService {
     return release
         .original()
         .filter(original -> original.state() == FileView.State.OPENS)
-        .map(
-            original ->
-                CopyCheck.of(
-                    new UploadReader(partnership.value()),
-                    files.content(partnership, original.id(), original.file().length()),
-                    original.file().type(),
-                    files.content(partnership, copy.id(), copy.file().length())))
+        .map(original -> CopyCheck.ofStored(files, partnership, original.file(), copy.file()))
         .orElseGet(() -> CopyCheck.notCompared("You cannot open the signed-off version."));
   }
 

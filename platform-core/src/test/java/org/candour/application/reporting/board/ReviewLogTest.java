@@ -49,7 +49,8 @@ class ReviewLogTest {
             List.of(),
             List.of());
     ReportPeriod year = ReportPeriod.containing(inYear, Month.APRIL, ReportPeriod.YEAR);
-    List<Object> cells = new ReviewLog.Entry(review, "", "", true, AGAIN, year).cells();
+    List<Object> cells =
+        new ReviewLog.Entry(review, "", "", Optional.empty(), true, AGAIN, year).cells();
     return List.of(
         cells.get(ReviewLog.COLUMNS.indexOf("Decided")),
         cells.get(ReviewLog.COLUMNS.indexOf("Outcome")));

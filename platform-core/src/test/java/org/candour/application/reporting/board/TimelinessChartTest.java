@@ -94,7 +94,7 @@ class TimelinessChartTest {
     assertThat(chart(summaries.day(), open).rows())
         .containsExactly(List.of("B", "20 working days", "15 working days", "Late"));
     assertThat(
-            new ReviewLog.Entry(open, "", "No", true, summaries.day(), after.period()).timeliness())
+            new ReviewLog.Entry(open, "", "No", Optional.empty(), true, summaries.day(), after.period()).timeliness())
         .isEqualTo("Missed");
   }
 
