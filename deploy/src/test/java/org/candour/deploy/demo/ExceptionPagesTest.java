@@ -78,8 +78,8 @@ class ExceptionPagesTest {
 
     ReportKey annual = new ReportKey("annual-safeguarding-report", "2026-04");
     assertThat(fixture.casework.periodReports().paper(unit, annual).orElseThrow().toString())
-        .containsPattern("was: time limit missed \\([1-4]\\)")
-        .contains("(fewer than 5)", "whether or not the decision was made in the period")
+        .containsPattern("This year we recorded [1-4] missed time limit")
+        .contains("fewer than 5 late returns", "whether or not the decision was made in the period")
         .doesNotContain("MK-2026", "from an earlier year");
 
     ProgressCommand notify =
@@ -124,7 +124,7 @@ class ExceptionPagesTest {
       assertThat(neglected.render(today.caller(), "board/overview.vm", BoardOverviewPage.of(today)))
           .contains("had an earlier one still unresolved");
       assertThat(neglected.casework.periodReports().paper(unit, annual).orElseThrow().toString())
-          .contains("time limit missed (0)", "from an earlier year was still unresolved");
+          .contains("recorded no missed time limits", "from an earlier year was still unresolved");
     }
   }
 

@@ -426,9 +426,9 @@ class ScrutinyAuditTest {
                 "Without seeing the outcome, the auditor reached the same decision in 1 of 3 cases.",
                 "Among all those referred in the period, whether sampled or not,",
                 shares.get(0)
-                    + " “Rapid Review (adult)” referrals were considered within 15 working days.",
+                    + " adult Rapid Review referrals were considered within 15 working days.",
                 shares.get(1)
-                    + " “Rapid Review (child)” referrals reached the national Panel within 15 working days of referral.",
+                    + " child Rapid Review referrals reached the national Panel within 15 working days of referral.",
                 "The report makes 1 recommendation."));
     assertThat(((Passage.Table) report.get(2).passages().get(0)).rows())
         .containsExactly(

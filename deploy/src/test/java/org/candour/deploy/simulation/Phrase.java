@@ -147,7 +147,11 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
 
   /** Writes a share such as "both actions" as "2 of 2 actions". */
   static String inDigits(String text) {
-    return text.replaceAll("\\bboth (?=action|review|referral)", "2 of 2 ")
+    return text.replaceAll("[Tt]he only ([^.]+?) was not ", "0 of 1 $1 was ")
+        .replaceAll("[Tt]he only ([^.]+?) did not reach ", "0 of 1 $1 reached ")
+        .replaceAll(
+            "[Tt]he only (?=[^.]+? (was (considered|completed)|reached the national) )", "1 of 1 ")
+        .replaceAll("\\bboth (?=action|review|referral)", "2 of 2 ")
         .replaceAll("the only (?=action|review|referral)", "1 of 1 ")
         .replaceAll("\\ball (\\d+) ", "$1 of $1 ");
   }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.document.read.table.TableReader;
 import org.candour.document.read.table.UnreadableTableException;
 import org.candour.document.write.chart.Chart;
@@ -71,7 +72,7 @@ record Reading(
         type ->
             rapid
                 ? ReportTableChecks.isRapid(type)
-                : Pattern.compile("\\d “?" + Pattern.quote(type.name()) + "”? referral")
+                : Pattern.compile("\\d " + Pattern.quote(PolicyWords.referralNamed(type.name())))
                     .matcher(share)
                     .find());
   }

@@ -34,6 +34,19 @@ record ReportTableChecks(
     Reading reading,
     PeriodReportTemplate.Section section,
     PeriodReportResponse.TableResponse table) {
+  private static final Map<String, String> EXCEPTION_NOUNS =
+      Map.of(
+          "Time limit missed",
+          "missed time limit",
+          "Time limit extended",
+          "extended time limit",
+          "Return late",
+          "late return",
+          "Departure from procedure",
+          "departures? from procedure",
+          "Disagreement",
+          "disagreement");
+
   private static final Pattern DECIDED =
       Pattern.compile("(?:held|considered|and|,) (\\d+) (?!led to)");
   private static final Pattern SHARE = Pattern.compile("(\\d+ of \\d+) ");
@@ -248,9 +261,17 @@ record ReportTableChecks(
               || (shown.equals("Not measured") && count == 0)
               || (shown.equals("fewer than 5") && count > 0 && count < 5),
           row + " should count " + count);
-      String clause = (row.get(0) + " (" + shown + ")").toLowerCase(Locale.UK);
-      reading.require(rest.contains(clause), "“" + headline + "” should say " + clause);
-      rest = rest.replace(clause, "");
+      String noun = EXCEPTION_NOUNS.getOrDefault(row.get(0), row.get(0));
+      String clause =
+          switch (shown) {
+            case "0" -> "recorded no [^.]*" + noun;
+            case "Not measured" -> "did not measure [^.]*" + noun;
+            default -> shown + " " + noun;
+          };
+      reading.require(
+          Pattern.compile(clause).matcher(headline).find(),
+          "“" + headline + "” should say " + clause);
+      rest = rest.replaceFirst(shown + " " + noun, "");
     }
     return rest;
   }

@@ -18,7 +18,8 @@ public final class TaskNames {
                       + " combined:Combine commissioned:Commission completed:Complete held:Hold"
                       + " informed:Inform invited:Invite made:Make monitored:Monitor notified:Notify"
                       + " published:Publish reported:Report requested:Request returned:Return"
-                      + " sent:Send set:Set shared:Share submitted:Submit told:Tell written:Write")
+                      + " sent:Send set:Set shared:Share submitted:Submit told:Tell written:Write"
+                      + " audited:Audit")
                   .split(" ", -1))
           .map(pair -> pair.split(":", -1))
           .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));

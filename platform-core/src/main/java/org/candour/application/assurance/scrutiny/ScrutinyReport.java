@@ -389,7 +389,7 @@ public record ScrutinyReport(
                 .map(
                     share ->
                         "Among all those referred in the period, whether sampled or not, "
-                            + share
+                            + Sentence.uncapitalise(share)
                             + "."),
             Optional.of(
                 "The report makes "

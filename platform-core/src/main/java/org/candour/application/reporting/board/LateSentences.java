@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
+import org.candour.application.reporting.late.MissedMeetings;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.tasks.Task;
@@ -106,7 +107,13 @@ record LateSentences(
     return progress
         .filter(this::namesNext)
         .flatMap(words -> words.next(item).map(words::sentence))
+        .or(() -> missedMeetings().map(MissedMeetings::sentence))
         .orElseGet(this::worstTask);
+  }
+
+  private Optional<MissedMeetings> missedMeetings() {
+    return MissedMeetings.named(item.title())
+        .filter(any -> item.kind() == LateItem.Kind.RECURRING_TASK);
   }
 
   /** If the date in the margin is one task's, no other owner may be named for it. */
@@ -222,7 +229,13 @@ record LateSentences(
 
   /** A review is known by its type, and other work by its own name. */
   private String subject() {
-    if (item.kind() == LateItem.Kind.BUSINESS || item.kind() == LateItem.Kind.RECURRING_TASK) {
+    if (missedMeetings().isPresent()) {
+      return MissedMeetings.subject(item.lead().owner());
+    }
+    if (item.kind() == LateItem.Kind.RECURRING_TASK) {
+      return "The task “" + item.title() + "”";
+    }
+    if (item.kind() == LateItem.Kind.BUSINESS) {
       return "“" + item.title() + "”";
     }
     String type = Sentence.nameInSentence(item.title());

@@ -12,6 +12,7 @@ import org.candour.document.write.chart.LegendEntry;
 import org.candour.document.write.chart.Plot;
 import org.candour.document.write.chart.StackedBars;
 import org.candour.document.write.chart.Tone;
+import org.candour.domain.rule.Sentence;
 
 /** Compares timeliness. Each type of review has its own limit, and so its own row and bar. */
 record DecisionTimesChart(String topic, List<PartnershipFigures> partnerships) {
@@ -87,7 +88,9 @@ record DecisionTimesChart(String topic, List<PartnershipFigures> partnerships) {
     }
     List<String> sentences = new ArrayList<>();
     overdue.forEach((text, tied) -> sentences.add(text + " in " + Leaders.eachOf(tied)));
-    late.forEach((text, tied) -> sentences.add("In " + Leaders.eachOf(tied) + ", " + text));
+    late.forEach(
+        (text, tied) ->
+            sentences.add("In " + Leaders.eachOf(tied) + ", " + Sentence.uncapitalise(text)));
     return sentences.isEmpty() ? "No referral missed its limit" : String.join(". ", sentences);
   }
 

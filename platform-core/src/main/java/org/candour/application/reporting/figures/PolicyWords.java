@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ public record PolicyWords(Figures figures) {
   private static final Pattern NAME_OF_REVIEW =
       Pattern.compile("(?i)((?!(an?|the|to) )[\\p{L}-]+ )+review");
 
+  /** A name that ends with a qualifier, such as "Case Review (adult)". */
+  private static final Pattern QUALIFIED_NAME = Pattern.compile("(.+) \\(([\\p{L} -]+)\\)");
+
   /**
    * How many reviews of one type met their first time limit.
    *
@@ -40,9 +44,20 @@ public record PolicyWords(Figures figures) {
       return onTime + " of " + total;
     }
 
-    /** Returns the figure and its caption, without a full stop. */
+    /**
+     * Returns the figure and its caption, without a full stop. One review is not given as a share.
+     */
     public String sentence() {
-      return figure() + " " + caption;
+      if (total != 1) {
+        return figure() + " " + caption;
+      }
+      return "The only " + (onTime == 1 ? caption : denied(caption));
+    }
+
+    private static String denied(String caption) {
+      return caption
+          .replaceFirst(" was (?=considered |completed )", " was not ")
+          .replace(" reached the national Panel ", " did not reach the national Panel ");
     }
   }
 
@@ -248,7 +263,17 @@ public record PolicyWords(Figures figures) {
 
   /** A name cannot safely be made plural, so it qualifies a noun that can. */
   private static String referralOf(ReviewSummary review) {
-    String name = review.typeName();
+    return referralNamed(review.typeName());
+  }
+
+  /**
+   * Returns what a referral for a type of review is called, such as "adult Case Review referral".
+   */
+  public static String referralNamed(String name) {
+    Matcher qualified = QUALIFIED_NAME.matcher(name);
+    if (qualified.matches() && NAME_OF_REVIEW.matcher(qualified.group(1)).matches()) {
+      return qualified.group(2) + " " + qualified.group(1) + " " + REFERRAL;
+    }
     return (NAME_OF_REVIEW.matcher(name).matches() ? name : "“" + name + "”") + " " + REFERRAL;
   }
 

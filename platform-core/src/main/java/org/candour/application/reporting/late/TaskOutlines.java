@@ -20,7 +20,6 @@ import org.candour.application.reporting.summary.UnfinishedWork;
 import org.candour.application.reporting.summary.WaitingReferrals;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
-import org.candour.domain.rule.Plural;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.CaseSummary;
@@ -150,16 +149,7 @@ record TaskOutlines(RequestContext request, UnfinishedWork unfinished, List<DueR
             .toList();
     return missed.stream()
         .findFirst()
-        .map(
-            due ->
-                task(
-                    group.code(),
-                    "Hold a meeting and record its attendance (missed "
-                        + Plural.times(missed.size())
-                        + ")",
-                    group,
-                    due,
-                    ""));
+        .map(due -> task(group.code(), MissedMeetings.taskName(missed.size()), group, due, ""));
   }
 
   private static SingleTask task(String id, String name, Owner owner, LocalDate due, String path) {

@@ -89,7 +89,7 @@ final class CaseQuotations {
         .or(() -> past(row).flatMap(review -> checked(row, review.title())));
   }
 
-  /** Returns the findings of a published review, or else its recommendations. */
+  /** Returns the findings of a published review, or else a label and its recommendations. */
   List<String> findings(ReviewSummary row) {
     if (publishedOn(row).isEmpty()) {
       return List.of();
@@ -103,12 +103,16 @@ final class CaseQuotations {
                 recordedFindings(row).stream(),
                 earlier.flatMap(text -> checked(row, text).stream()))
             .toList();
-    return findings.isEmpty()
-        ? row.recommendations().stream()
+    if (!findings.isEmpty()) {
+      return findings;
+    }
+    List<String> recommended =
+        row.recommendations().stream()
             .flatMap(made -> recommendation(row, made.id()).stream())
-            .map(text -> "Recommendation: " + text)
-            .toList()
-        : findings;
+            .toList();
+    return recommended.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of(ReviewLists.RECOMMENDED), recommended.stream()).toList();
   }
 
   /** Returns a live record's findings that were shared with the partnership or published. */

@@ -6,6 +6,7 @@ import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
+import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.application.reporting.smallnumbers.SmallNumbers;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Sentence;
@@ -27,7 +28,9 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
       return table.ifEmpty("No reviews were open.").figures("", ReportTable.Layout.SENTENCE);
     }
 
-    List<String> clauses = new ArrayList<>();
+    List<String> some = new ArrayList<>();
+    List<String> none = new ArrayList<>();
+    List<String> unmeasured = new ArrayList<>();
     for (ExceptionCounts.OfKind ofKind : counts.kinds()) {
       List<CountedRow> sources = sources(ofKind.kind());
       // The report gives its timeliness exactly, so withholding it here would protect no one.
@@ -35,11 +38,18 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
           ofKind.kind() == Kind.LIMIT_MISSED
               ? SmallNumbers.EXACT
               : draft.smallNumbers(List.of(sources));
-      String count =
-          ofKind.isMeasured() ? rule.count(ofKind.count()).text() : CaseExceptions.NOT_MEASURED;
-      String label = ofKind.kind().label();
-      table.line(sources, label, count);
-      clauses.add(Sentence.uncapitalise(label) + " (" + Sentence.uncapitalise(count) + ")");
+      Count count = rule.count(ofKind.count());
+      table.line(
+          sources,
+          ofKind.kind().label(),
+          ofKind.isMeasured() ? count.text() : CaseExceptions.NOT_MEASURED);
+      if (!ofKind.isMeasured()) {
+        unmeasured.add(noun(ofKind.kind(), false));
+      } else if (count.equals(Count.exact(0))) {
+        none.add(noun(ofKind.kind(), false));
+      } else {
+        some.add(count.text() + " " + noun(ofKind.kind(), count.equals(Count.exact(1))));
+      }
     }
     if (counts.withEarlier() > 0) {
       table.note("At least one exception from an earlier year was still unresolved.");
@@ -48,9 +58,31 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
       table.note(
           "Only the first time limit is measured for imported reviews and waiting referrals.");
     }
-    return table.figures(
-        "Our count of each kind of exception this year was: " + Sentence.and(clauses),
-        ReportTable.Layout.SENTENCE);
+    return table.figures(headline(some, none, unmeasured), ReportTable.Layout.SENTENCE);
+  }
+
+  private static String headline(List<String> some, List<String> none, List<String> unmeasured) {
+    List<String> sentences = new ArrayList<>();
+    if (!some.isEmpty()) {
+      sentences.add("This year we recorded " + Sentence.and(some));
+    }
+    if (!none.isEmpty()) {
+      sentences.add((some.isEmpty() ? "This year we" : "We") + " recorded no " + Sentence.or(none));
+    }
+    if (!unmeasured.isEmpty()) {
+      sentences.add("We did not measure " + Sentence.or(unmeasured));
+    }
+    return String.join(". ", sentences);
+  }
+
+  private static String noun(Kind kind, boolean one) {
+    return switch (kind) {
+      case LIMIT_MISSED -> one ? "missed time limit" : "missed time limits";
+      case LIMIT_EXTENDED -> one ? "extended time limit" : "extended time limits";
+      case RETURN_LATE -> one ? "late return" : "late returns";
+      case DEPARTURE -> one ? "departure from procedure" : "departures from procedure";
+      case DISAGREEMENT -> one ? "disagreement" : "disagreements";
+    };
   }
 
   private List<CountedRow> sources(Kind kind) {

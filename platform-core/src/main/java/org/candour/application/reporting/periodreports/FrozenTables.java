@@ -221,7 +221,8 @@ final class FrozenTables {
 
   /** Releases up to 1.3.0 counted the reviews published since the period in a note. */
   private static String ownHeadline(ReportTable list) {
-    return list.headline().split(Pattern.quote(ReviewLists.ALSO_DESCRIBED), -1)[0];
+    return ComparableWording.of(
+        list.headline().split(Pattern.quote(ReviewLists.ALSO_DESCRIBED), -1)[0]);
   }
 
   /** Releases up to 1.3.0 withheld a small number of missed time limits. */
@@ -231,21 +232,14 @@ final class FrozenTables {
         && later.matches("[1-4]");
   }
 
-  /**
-   * Release 1.1.0 worded a plan with no completed action differently. The date of a plan's progress
-   * is left out, because earlier releases gave none and it moves until the period ends.
-   */
-  private static String reworded(ReportTable list) {
-    return list.rows()
-        .toString()
-        .replaceAll("We agreed (?=\\d+ action)", "We have completed 0 of ")
-        .replaceAll("By \\d+ \\p{L}+ \\d{4}, we had completed ", "We have completed ");
+  private static List<List<String>> reworded(ReportTable list) {
+    return list.rows().stream().map(ComparableWording::ofRow).toList();
   }
 
   private static Map<String, String> figures(ReportTable table) {
     Map<String, String> figures = new LinkedHashMap<>();
-    table
-        .rows()
+    table.rows().stream()
+        .map(cells -> cells.stream().map(ComparableWording::of).toList())
         .forEach(
             cells -> figures.put(cells.get(0), String.join(", ", cells.subList(1, cells.size()))));
     return figures;

@@ -30,6 +30,9 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
   /** Begins the last sentence of the heading, if some reviews were published after the period. */
   static final String ALSO_DESCRIBED = ". We also describe ";
 
+  /** The first line of a review's findings, if its recommendations stand in for them. */
+  static final String RECOMMENDED = "What we recommended.";
+
   private static final String REVIEW = "Review";
   private static final int EXAMPLE_ACTIONS = 3;
 

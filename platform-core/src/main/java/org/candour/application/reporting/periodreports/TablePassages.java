@@ -127,11 +127,13 @@ final class TablePassages {
     List<String> actions = cells.get(4).lines().filter(line -> !line.isBlank()).toList();
     List<Passage> passages = new ArrayList<>();
     if (!findings.isEmpty()) {
+      boolean recommended = findings.startsWith(ReviewLists.RECOMMENDED + "\n");
       passages.add(
           new Passage.RunIn(
-              "What we found.",
+              recommended ? ReviewLists.RECOMMENDED : "What we found.",
               findings
                   .lines()
+                  .skip(recommended ? 1 : 0)
                   .filter(line -> !line.isBlank())
                   .map(Sentence::withFullStop)
                   .collect(Collectors.joining(" ", " ", ""))));

@@ -64,7 +64,7 @@ class TimelinessChartTest {
     ReviewSummary done = review("A", Unit.WORKING_DAY, MET);
     ReviewSummary open = review("B", Unit.WORKING_DAY, Optional.empty());
 
-    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 ");
+    assertThat(chart(DUE, done, open).headline()).startsWith("The only ");
     Chart later = chart(DUE.plusDays(7), done, open);
     assertThat(later.headline()).startsWith("1 of 2 ");
     assertThat(later.rows())
@@ -94,7 +94,9 @@ class TimelinessChartTest {
     assertThat(chart(summaries.day(), open).rows())
         .containsExactly(List.of("B", "20 working days", "15 working days", "Late"));
     assertThat(
-            new ReviewLog.Entry(open, "", "No", Optional.empty(), true, summaries.day(), after.period()).timeliness())
+            new ReviewLog.Entry(
+                    open, "", "No", Optional.empty(), true, summaries.day(), after.period())
+                .timeliness())
         .isEqualTo("Missed");
   }
 
@@ -106,8 +108,8 @@ class TimelinessChartTest {
     LocalDate day = DUE.plusDays(7);
     List<String> sentences =
         List.of(
-            "0 of 1 “Adult” referral was considered within 15 days",
-            "1 of 1 “Child” referral was considered within 15 working days");
+            "The only “Adult” referral was not considered within 15 days",
+            "The only “Child” referral was considered within 15 working days");
     Figures figures =
         Figures.of(
             Northshire.FIRST,

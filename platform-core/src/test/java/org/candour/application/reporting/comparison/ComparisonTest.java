@@ -166,7 +166,8 @@ class ComparisonTest {
 
     Chart chart = charts(STANDARD, figures(rows, STANDARD, ReviewSummaries.Access.OPEN)).get(1);
 
-    assertThat(chart.headline()).endsWith("0 of 1 “Adult” referral was considered within 15 days");
+    assertThat(chart.headline())
+        .endsWith("the only “Adult” referral was not considered within 15 days");
     assertThat(chart.rows())
         .map(row -> String.join("|", row.subList(1, row.size())))
         .containsExactly(

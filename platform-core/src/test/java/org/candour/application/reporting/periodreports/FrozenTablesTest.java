@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
+import org.candour.document.write.pdf.PlainPassages;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReportEvent;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FrozenTablesTest {
   @Test
@@ -31,6 +35,56 @@ class FrozenTablesTest {
             ClosingNote.table(List.of()));
 
     assertThat(FrozenTables.differences(sent, frozen("7", "2"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          “Rapid reviews audited”|is overdue.; The task “Audit rapid reviews”|is overdue.; The task “Audit cases”|is overdue.
+          Rapid reviews audited|May; Audit rapid reviews|May; Audit rapid reviews|June
+          “Hold a meeting and record its attendance (missed twice)”|is overdue.|Owner: Review Group.; A meeting of the Review Group|is overdue.|It has been missed twice.; A meeting of the Review Group|is overdue.|It has been missed 3 times.
+          Recommendation: Visit.¶Recommendation: Ring.; What we recommended.¶Visit.¶Ring.; What we recommended.¶Visit.
+          1 of 1 “Rapid Review (adult)” referral was considered on time; The only adult Rapid Review referral was considered on time; The only adult Rapid Review referral was not considered on time
+          0 of 1 rapid review reached the national Panel; The only rapid review did not reach the national Panel; The only rapid review reached the national Panel
+          """)
+  void new_wording_is_not_a_change_in_the_records(String sent, String same, String changed) {
+    assertThat(FrozenTables.differences(list(sent), list(same))).isEmpty();
+    assertThat(FrozenTables.differences(list(sent), list(changed))).hasSize(1);
+  }
+
+  @Test
+  void recommendations_have_their_own_label_unless_they_were_frozen_as_findings() {
+    assertThat(panel("What we recommended.¶Visit¶Ring."))
+        .contains("What we recommended. Visit. Ring.")
+        .doesNotContain("What we found");
+    assertThat(panel("Recommendation: Visit.")).contains("What we found. Recommendation: Visit.");
+  }
+
+  private static String panel(String findings) {
+    return TablePassages.of(list("Adult A|May 2026|" + findings + "||")).stream()
+        .flatMap(PlainPassages::texts)
+        .toList()
+        .toString();
+  }
+
+  private static List<ReportTable> list(String line) {
+    List<String> cells =
+        Stream.of(line.split("\\|", -1)).map(cell -> cell.replace('¶', '\n')).toList();
+    return List.of(
+        new ReportTable(
+            "list",
+            "reviews",
+            ReportTable.Kind.LIST,
+            "Reviews",
+            List.of("Review"),
+            List.of(new ReportTable.Line(cells, List.of())),
+            "",
+            "Reviews",
+            ReportTable.Layout.PANELS,
+            0),
+        ClosingNote.table(List.of()));
   }
 
   private static List<ReportTable> frozen(String received, String closed) {
