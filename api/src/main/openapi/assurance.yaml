@@ -548,7 +548,8 @@ paths:
       summary: Check the evidence for an inspector
       description: >
         What a download would hold, and what the name check would leave out. It covers the reviews that the caller can open
-        and that were open on any day of the period. Business unit and scrutineer only. Recorded in each case's access log.
+        and that were open, had an open action or had a check of impact in the period.
+        Business unit and scrutineer only. Recorded in each case's access log.
       parameters:
         - { name: from, in: query, description: "The period's first day. By default, the period lasts twelve months.", schema: { type: string, format: date } }
         - { name: to, in: query, description: "The period's last day. By default, today.", schema: { type: string, format: date } }

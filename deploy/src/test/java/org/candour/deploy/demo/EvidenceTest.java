@@ -38,7 +38,10 @@ import org.candour.application.cases.files.FileView;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.summary.ActionSummary;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -190,6 +193,42 @@ class EvidenceTest {
                 .document())
         .contains("Hoarding was seen as a choice.", "Imported from earlier records.")
         .doesNotContain("No recommendation or action is linked");
+  }
+
+  @Test
+  void includes_an_ended_review_for_an_action_completed_or_checked_in_the_period()
+      throws IOException {
+    LocalDate referred = LocalDate.of(2015, 1, 9);
+    LocalDate done = referred.plusYears(3);
+    LocalDate checked = referred.plusYears(4);
+    PastItem.Progress progress =
+        new PastItem.Progress(
+            "mkuh",
+            ActionSummary.Status.REPORTED_DONE,
+            Optional.of(done),
+            Optional.of(done),
+            Optional.of(ActionPlanEvent.ImpactChecked.Result.IMPROVED),
+            Optional.of(checked));
+    PastItem action =
+        new PastItem(
+            "a1", PastItem.Kind.ACTION, "1", "", "Train.", List.of(), false, progress, "", "");
+    demo.installation.saveHistory(
+        MANAGER.partnership(),
+        List.of(pastReview("SAR-8", "adult-rapid-review", referred, List.of(), action)));
+
+    assertThat(references(onDay(checked))).containsExactly("SAR-8");
+    assertThat(references(onDay(done))).containsExactly("SAR-8");
+    assertThat(references(onDay(done.minusDays(1)))).as("still open").containsExactly("SAR-8");
+    assertThat(references(onDay(done.plusDays(1)))).isEmpty();
+    assertThat(references(onDay(checked.plusDays(1)))).isEmpty();
+    assertThat(fixture.download(MANAGER, onDay(checked), Map.of()).document())
+        .containsSubsequence(
+            "The totals include what these reviews did outside the period.",
+            "practice has improved (1 action)");
+  }
+
+  private static EvidenceSelection onDay(LocalDate day) {
+    return new EvidenceSelection(day, day, Optional.empty(), Optional.empty());
   }
 
   @Test

@@ -37,7 +37,12 @@ record EvidencePaper(Evidence evidence, Map<String, EvidenceArchive.Entry> files
     passages.add(
         new Passage.Verdict(
             evidence.headline(),
-            "Everything is shown as it stood on " + LondonTime.format(evidence.today()) + "."));
+            "Everything is shown as it stood on "
+                + LondonTime.format(evidence.today())
+                + "."
+                + (evidence.reviews().isEmpty()
+                    ? ""
+                    : " The totals include what these reviews did outside the period.")));
     passages.add(
         new Passage.Points(Stream.concat(evidence.concerns().stream(), impact()).toList()));
     addTable(passages, "Overdue and abandoned actions", lateActions());
@@ -177,7 +182,11 @@ record EvidencePaper(Evidence evidence, Map<String, EvidenceArchive.Entry> files
     notes.add(
         reader
             + " made this document from the partnership’s records. It covers the reviews that were"
-            + " open, or had an open action, on any day of the period.");
+            + " open, had an open action or had an action’s impact checked on any day of the period.");
+    notes.add(
+        "The totals count each action of these reviews once, by its status today and its latest"
+            + " check of impact, whatever their dates. A board paper counts only what happened in"
+            + " its own period, and includes the actions from audits and other business.");
     if (evidence.someClosed()) {
       notes.add("It leaves out any review that " + reader + " cannot open.");
     }

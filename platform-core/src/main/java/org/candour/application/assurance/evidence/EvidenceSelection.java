@@ -36,11 +36,30 @@ public record EvidenceSelection(
     return reasons;
   }
 
-  /** Whether a review was open on any day of the period. It is while any of its actions is. */
+  /**
+   * Whether a review was open on any day of the period, or had the impact of an action checked in
+   * it. A review is open while any of its actions is.
+   */
   boolean covers(ReviewSummary review) {
     return !review.referred().isAfter(to)
         && (review.ended().filter(day -> day.isBefore(from)).isEmpty()
-            || review.actions().stream().anyMatch(ActionSummary::isOpen));
+            || review.actions().stream()
+                .anyMatch(action -> wasStillOpen(action) || wasChecked(action)));
+  }
+
+  private boolean wasStillOpen(ActionSummary action) {
+    return action.isOpen()
+        || action.done().or(action::dropped).filter(day -> !day.isBefore(from)).isPresent();
+  }
+
+  /** A check in the period counts, even if a later one has replaced its result. */
+  private boolean wasChecked(ActionSummary action) {
+    return action
+            .effect()
+            .map(ActionSummary.Effect::checked)
+            .filter(day -> !day.isBefore(from) && !day.isAfter(to))
+            .isPresent()
+        || action.earlier().filter(this::wasChecked).isPresent();
   }
 
   /** A review that could be about either group is kept, so that none goes missing from both. */
