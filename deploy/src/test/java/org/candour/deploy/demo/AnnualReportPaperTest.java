@@ -118,11 +118,12 @@ class AnnualReportPaperTest {
             "We published no reviews this year",
             "Published April 2019",
             "Concerns were not shared.",
-            "By 31 March 2019, we had completed 0 of 1 action",
             "We concluded 1 Safeguarding Adult Review.",
             "On 31 March 2019, 1 action was in progress",
-            Measure.HOW_COUNTED);
+            Measure.HOW_COUNTED)
+        .doesNotContain("we had completed");
     assertThat(paper(DUDLEY, 2019).toString())
+        .contains("By 31 March 2020, we had completed 0 of 1 action")
         .contains("We published 1 review this year", "We began the period with 1 open referral.")
         .doesNotContain("We concluded");
   }
@@ -134,10 +135,31 @@ class AnnualReportPaperTest {
           DUDLEY, 1, "child-rapid-review", "cspr", received, ActionSummary.Status.REPORTED_DONE);
     }
 
-    assertThat(paper(DUDLEY, 2015).passages())
-        .contains(
-            new Passage.Heading(
-                "We published 1 child safeguarding practice review. We also describe 1 review published since 31 March 2016"));
+    assertThat(paper(DUDLEY, 2015).toString())
+        .containsSubsequence(
+            new Passage.Heading("We published 1 child safeguarding practice review").toString(),
+            "Published December 2015",
+            new Passage.Heading("We also describe 1 review published since 31 March 2016")
+                .toString(),
+            "Published April 2016");
+  }
+
+  @Test
+  void counts_the_actions_of_statutory_reviews_apart_from_those_of_other_outcomes() {
+    LocalDate received = LocalDate.of(2003, 5, 4);
+    fixture.importReviews(MK, 2, "adult-rapid-review", "sar", received);
+    fixture.importReviews(MK, 1, "adult-rapid-review", "cle", received);
+    fixture.importReviews(MK, 4, "child-rapid-review", "cle", received);
+    fixture.importReviews(MK, 1, "adult-rapid-review", "sar", received.plusYears(1));
+
+    assertThat(paper(MK, 2003).toString())
+        .containsSubsequence(
+            "We completed 4 actions from work other than statutory reviews.",
+            "Action taken on the findings of safeguarding adults reviews",
+            "We completed 2 actions from Safeguarding Adult Reviews, and 1 from other work.",
+            "We completed all 7 actions");
+    assertThat(paper(MK, 2004).toString())
+        .contains("We completed 1 action from Safeguarding Adult Reviews.");
   }
 
   @Test

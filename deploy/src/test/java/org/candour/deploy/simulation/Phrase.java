@@ -37,7 +37,7 @@ record Phrase(Pattern pattern, ToLongFunction<Reading> tallied) {
           of("# (full )?reviews? (\\w+ )?(under way|past)", Measure.REVIEWS_UNDER_WAY),
           of("We published #", Measure.REVIEWS_PUBLISHED),
           of("We concluded #", Measure.REVIEWS_CONCLUDED),
-          of("We completed (?:all )?#", Measure.ACTIONS_COMPLETED),
+          of("We completed (?:all )?#(?! actions? from (?!this))", Measure.ACTIONS_COMPLETED),
           of("# of \\d+ (actions? )?\\w+ completed", Measure.ACTIONS_COMPLETED),
           of(
               "of # actions? \\w+ (overdue|completed)",

@@ -55,6 +55,9 @@ record ReportTableChecks(
       Pattern.compile(
           "\\. (?:(?:It is not|None is) a statutory review|The total is made up of (\\d+)"
               + " statutory reviews? and (\\d+) that \\w+ not statutory): “.*");
+  private static final Pattern BY_SOURCE =
+      Pattern.compile(
+          "We (completed|dropped) (\\d+) actions? from (?!this)[^,.]+(?:, and (\\d+) from other work)?");
   private static final List<Phrase> DELAYS =
       Stream.concat(
               Stream.of(DelayKind.values())
@@ -109,7 +112,7 @@ record ReportTableChecks(
       case "themes" -> reading.expectThemes(rows());
       case "actions" -> measures(Phrase.EVERY_ACTION.toArray(Measure[]::new));
       case "by-agency" -> agencies();
-      case "action-taken" -> measures(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_NOT_COMPLETED);
+      case "action-taken" -> headline = actionTaken(headline);
       case "overdue-actions" -> measures(Measure.ACTIONS_OVERDUE);
       case "intended-actions" -> measures(Measure.ACTIONS_OPEN);
       case "impact" -> counts(reading.impacts().map(ActionPlanEvent.ImpactChecked.Result::label));
@@ -136,6 +139,20 @@ record ReportTableChecks(
     }
     reading.expectSentences(nonStatutory(name, headline), DELAYS);
     reading.expectSentences(note(name));
+  }
+
+  /** Checks that each division of the actions by their source adds up, and returns the rest. */
+  private String actionTaken(String headline) {
+    measures(Measure.ACTIONS_COMPLETED, Measure.ACTIONS_NOT_COMPLETED);
+    for (MatchResult split : BY_SOURCE.matcher(headline).results().toList()) {
+      reading.expect(
+          Integer.parseInt(split.group(2))
+              + (split.group(3) == null ? 0 : Integer.parseInt(split.group(3))),
+          split.group(1).equals("completed")
+              ? Measure.ACTIONS_COMPLETED
+              : Measure.ACTIONS_NOT_COMPLETED);
+    }
+    return BY_SOURCE.matcher(headline).replaceAll("");
   }
 
   /** Checks how a headline divides its reviews, and returns the rest of it. */
@@ -367,7 +384,7 @@ record ReportTableChecks(
             .flatMap(action -> action.stateOn(reading.end()).stream())
             .toList();
     int done = Collections.frequency(states, TalliedAction.State.DONE);
-    if (states.isEmpty()) {
+    if (states.isEmpty() || (done == 0 && review.published.isAfter(reading.end()))) {
       return "";
     }
     return "By "

@@ -36,6 +36,11 @@ public final class FullReviews {
     return isFull(review, ReviewConcepts.FULL_OUTCOMES);
   }
 
+  /** Whether it is a full review that a statute requires or allows. */
+  public boolean isUnderStatute(ReviewSummary review) {
+    return isStatutoryOrDiscretionary(review) && !isNonStatutory(review);
+  }
+
   /**
    * Returns what a review is called where it is counted. It counts from the day of its decision, so
    * it takes its outcome's name without waiting for an approval.

@@ -106,6 +106,14 @@ public record PolicyWords(Figures figures) {
     return Plural.count(rows.size(), common(rows, PolicyWords::fullReviewOf).orElse(REVIEW));
   }
 
+  /** Names in the plural the kind of some reviews that are held under a statute. */
+  public static String kindOfStatutory(List<CountedRow> rows) {
+    return common(rows, PolicyWords::fullReviewOf)
+            .filter(name -> !name.equals(REVIEW))
+            .orElse("statutory or discretionary review")
+        + "s";
+  }
+
   /**
    * Says which of some full reviews are not statutory, without a full stop, since a section's
    * heading may name only the statutory kind. It is empty if they all are.

@@ -8,6 +8,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.reporting.figures.CountedRow;
 import org.candour.application.reporting.figures.Figures;
 import org.candour.application.reporting.figures.Measure;
+import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Plural;
@@ -30,19 +31,21 @@ record ActionLists(
   ReportTable completed() {
     List<CountedRow> rows = figures.rows(Measure.ACTIONS_COMPLETED);
     List<CountedRow> dropped = figures.rows(Measure.ACTIONS_NOT_COMPLETED);
-    boolean partOfTotal = rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
-    String headline =
-        "We completed "
-            + Headlines.count(rows.size(), "action")
-            + (partOfTotal ? " from this work" : "")
-            + Headlines.dropped(dropped.size());
     if (forBoard) {
+      boolean partOfTotal = rows.size() < draft.figures.count(Measure.ACTIONS_COMPLETED);
       return list(
           table("action taken", "Actions completed", "Completed"),
           rows,
           row -> ReportPeriod.monthOf(row.day()),
-          headline);
+          "We completed "
+              + Headlines.count(rows.size(), "action")
+              + (partOfTotal ? " from this work" : "")
+              + Headlines.dropped(dropped.size()));
     }
+    String headline =
+        "We completed "
+            + bySource(rows)
+            + (dropped.isEmpty() ? "" : ". We dropped " + bySource(dropped));
     TableDraft table =
         new TableDraft(draft, section, "action taken", "Actions completed")
             .columns("Progress", "Actions")
@@ -58,6 +61,24 @@ record ActionLists(
           "Completed actions are quoted only with a review that is published in the period. Summarise the others in the section’s text.");
     }
     return table.figures(headline, ReportTable.Layout.SENTENCE);
+  }
+
+  /**
+   * A section covers types of referral, whatever they led to, but its heading may name only the
+   * statutory review. So the sentence says which actions came from such a review.
+   */
+  private String bySource(List<CountedRow> actions) {
+    List<CountedRow> statutory =
+        CountedRow.matching(actions, row -> figures.fullReviews().isUnderStatute(row.review()));
+    int others = actions.size() - statutory.size();
+    if (statutory.isEmpty()) {
+      return Headlines.count(others, "action")
+          + (others == 0 ? "" : " from work other than statutory reviews");
+    }
+    return Plural.count(statutory.size(), "action")
+        + " from "
+        + PolicyWords.kindOfStatutory(statutory)
+        + (others == 0 ? "" : ", and " + others + " from other work");
   }
 
   ReportTable overdue() {

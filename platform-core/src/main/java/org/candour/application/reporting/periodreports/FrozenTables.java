@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.copies.ReportQuotations;
 import org.candour.application.common.journal.Redactor;
@@ -188,7 +189,7 @@ final class FrozenTables {
     boolean sameWording = ClosingNote.in(frozen).isPresent();
     if (now.kind() == ReportTable.Kind.LIST) {
       boolean same =
-          reworded(before).equals(reworded(now))
+          hasSameRows(before, now)
               && (ownHeadline(before).equals(ownHeadline(now)) || !ClosingNote.isCurrent(frozen));
       return sameWording && !same ? Optional.of("the records have changed") : Optional.empty();
     }
@@ -232,8 +233,18 @@ final class FrozenTables {
         && later.matches("[1-4]");
   }
 
-  private static List<List<String>> reworded(ReportTable list) {
-    return list.rows().stream().map(ComparableWording::ofRow).toList();
+  /** Releases up to 1.3.0 said that a review published after the period had completed nothing. */
+  private static boolean hasSameRows(ReportTable before, ReportTable now) {
+    return before.rows().size() == now.rows().size()
+        && IntStream.range(0, now.rows().size())
+            .allMatch(
+                index -> {
+                  String earlier = ComparableWording.ofRow(before.rows().get(index)).toString();
+                  String later = ComparableWording.ofRow(now.rows().get(index)).toString();
+                  return later.equals(earlier)
+                      || later.equals(
+                          earlier.replaceFirst("We have completed 0 of \\d+ actions?", ""));
+                });
   }
 
   private static Map<String, String> figures(ReportTable table) {

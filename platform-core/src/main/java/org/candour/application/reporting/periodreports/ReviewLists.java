@@ -27,7 +27,7 @@ import org.candour.engine.summary.ReviewSummary;
 
 /** Builds a section's lists of reviews. They give months, not days, and no case references. */
 record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Figures figures) {
-  /** Begins the last sentence of the heading, if some reviews were published after the period. */
+  /** Begins the headline's last sentence, which heads the reviews published after the period. */
   static final String ALSO_DESCRIBED = ". We also describe ";
 
   /** The first line of a review's findings, if its recommendations stand in for them. */
@@ -66,6 +66,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
           Layout.PANELS);
     }
 
+    table.emphasising(since.isEmpty() ? 0 : inPeriod.size());
     return table.list(
         "We published "
             + PolicyWords.countFullReviews(inPeriod)
@@ -84,6 +85,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
             + LondonTime.format(draft.asAt());
   }
 
+  /** A review that was published after the period is not said to have done nothing within it. */
   private void addPanel(TableDraft table, CountedRow row) {
     ReviewSummary review = row.review();
     String label = draft.quotations.label(review);
@@ -108,7 +110,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Fig
                         .map(day -> ", withdrawn " + ReportPeriod.monthOf(day))
                         .orElse(", to agencies only")),
         String.join("\n", findings),
-        plan.isEmpty()
+        plan.isEmpty() || (done == 0 && review.published().isEmpty())
             ? ""
             : "By "
                 + LondonTime.format(draft.asAt())

@@ -41,6 +41,8 @@ final class TablePassages {
     List<Passage> passages = new ArrayList<>();
     if (table.layout() == ReportTable.Layout.SENTENCE) {
       passages.add(new Passage.Words(table.headline() + "."));
+    } else if (table.emphasised() > 0 && table.heading().contains(ReviewLists.ALSO_DESCRIBED)) {
+      passages.addAll(underTwoHeadings(table));
     } else {
       passages.add(new Passage.Heading(table.heading()));
       passages.addAll(body(table));
@@ -58,6 +60,16 @@ final class TablePassages {
           table.kind() == ReportTable.Kind.LIST && table.layout() == ReportTable.Layout.STANDARD;
       passages.add(above ? 1 : passages.size(), new Passage.Note(note));
     }
+    return passages;
+  }
+
+  /** Gives the reviews that were published after the period a heading of their own. */
+  private static List<Passage> underTwoHeadings(ReportTable table) {
+    String headline = table.heading();
+    int end = headline.lastIndexOf(ReviewLists.ALSO_DESCRIBED);
+    List<Passage> passages = new ArrayList<>(body(table));
+    passages.add(table.emphasised(), new Passage.Heading(headline.substring(end + 1).strip()));
+    passages.add(0, new Passage.Heading(headline.substring(0, end)));
     return passages;
   }
 

@@ -87,6 +87,44 @@ class FrozenTablesTest {
         ClosingNote.table(List.of()));
   }
 
+  @Test
+  void progress_that_is_no_longer_given_for_a_later_review_is_not_a_change_in_the_records() {
+    List<ReportTable> sent = withProgress("By 31 March 2026, we had completed 0 of 4 actions");
+
+    assertThat(FrozenTables.differences(sent, withProgress(""))).isEmpty();
+    assertThat(
+            FrozenTables.differences(
+                sent, withProgress("By 31 March 2026, we had completed 0 of 5 actions")))
+        .hasSize(1);
+  }
+
+  @Test
+  void reviews_that_were_frozen_under_one_heading_stay_under_it() {
+    List<ReportTable> sent = withProgress("").subList(0, 1);
+
+    assertThat(TablePassages.of(sent))
+        .filteredOn(Passage.Heading.class::isInstance)
+        .containsExactly(new Passage.Heading(sent.get(0).headline()));
+  }
+
+  private static List<ReportTable> withProgress(String progress) {
+    return List.of(
+        new ReportTable(
+            "reviews--published-reviews",
+            "reviews",
+            ReportTable.Kind.LIST,
+            "Reviews published",
+            List.of("Review", "Published", "Findings", "Progress", "Actions completed"),
+            List.of(
+                new ReportTable.Line(
+                    List.of("Maple", "April 2026", "Found.", progress, ""), List.of())),
+            "",
+            "We published 1 review. We also describe 1 review published since 31 March 2026",
+            ReportTable.Layout.PANELS,
+            0),
+        ClosingNote.table(List.of()));
+  }
+
   private static List<ReportTable> frozen(String received, String closed) {
     return frozen("Stage | Reviews\nReceived | " + received + "\nClosed | " + closed);
   }
