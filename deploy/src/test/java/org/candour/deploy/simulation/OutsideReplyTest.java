@@ -180,6 +180,7 @@ class OutsideReplyTest {
         assertThat(simulation.isPlaying()).isTrue();
         simulation.playOneAct();
       }
+      assertThat(paper(world)).contains("was sent to the Inspectorate of Reviews today.");
       world.clock().advance(Duration.ofDays(36));
 
       WaitingList list = waiting(world);

@@ -46,6 +46,11 @@ public final class ReportSignOff {
         : Optional.empty();
   }
 
+  /** Whether a sign-off of the report that the type publishes comes after a step. */
+  public static boolean comesAfter(ReviewType type, String step) {
+    return ofPublished(type).stream().anyMatch(signOff -> type.precedes(step, signOff));
+  }
+
   /** Returns the sign-offs that have yet to be given. */
   public static Stream<Step> awaited(ReviewType type, List<StepStatus> steps) {
     return ofReport(type, steps).stream().filter(status -> !wasGiven(status)).map(StepStatus::step);
@@ -56,15 +61,7 @@ public final class ReportSignOff {
    * that does not lead to it, as terms of reference do.
    */
   private static List<StepStatus> ofReport(ReviewType type, List<StepStatus> steps) {
-    Set<String> published =
-        publishing(type)
-            .flatMap(step -> PublicationRules.of(step).flatMap(PublicationRules::document).stream())
-            .collect(Collectors.toSet());
-    Set<String> ofPublished =
-        type.steps().stream()
-            .filter(step -> documents(step).anyMatch(ask -> published.contains(ask.field().id())))
-            .map(Step::id)
-            .collect(Collectors.toSet());
+    Set<String> ofPublished = ofPublished(type);
     List<StepStatus> asked =
         steps.stream()
             .filter(status -> status.state() != StepStatus.State.NOT_ASKED)
@@ -77,6 +74,17 @@ public final class ReportSignOff {
             .filter(status -> Collections.disjoint(type.from(status.step().id()), ofPublished))
             .toList()
         : main;
+  }
+
+  private static Set<String> ofPublished(ReviewType type) {
+    Set<String> published =
+        publishing(type)
+            .flatMap(step -> PublicationRules.of(step).flatMap(PublicationRules::document).stream())
+            .collect(Collectors.toSet());
+    return type.steps().stream()
+        .filter(step -> documents(step).anyMatch(ask -> published.contains(ask.field().id())))
+        .map(Step::id)
+        .collect(Collectors.toSet());
   }
 
   /** An outcome that names no version of the document is a refusal to sign it off. */

@@ -111,7 +111,7 @@ record DisagreementExceptions(ReviewWork work) {
     Settlement settlement = Settlement.by(answer);
     return challenge.isDisagreement()
         ? settlement.answering(challenge.isDecidedAgain() ? DECIDE_AGAIN : "the decision stands")
-        : settlement;
+        : settlement.answering("recorded in the case");
   }
 
   private boolean raisedChallenge(WorksheetFiled worksheet) {

@@ -33,6 +33,9 @@ public record Task(
   /** The start of the step of a task to answer a disagreement. No real step has such an id. */
   private static final String DISAGREEMENT = "disagreement ";
 
+  /** The same for any other challenge. */
+  private static final String CHALLENGE = "challenge ";
+
   /** Whether it is to record the decision of a meeting that is held on the day of this instant. */
   public boolean isAtMeetingOn(Instant now) {
     return kind == Kind.DECIDE_AT_MEETING
@@ -265,7 +268,8 @@ public record Task(
     DELAYED("is delayed", "are delayed"),
     PAST_TARGET("is past its target date", "are past their target dates"),
     WAITING("has waited over 3 months", "have waited over 3 months"),
-    CHALLENGED("has been challenged or sent back", "have been challenged or sent back"),
+    /** It includes a decision that was sent back, which sentences name apart. */
+    CHALLENGED("has been challenged", "have been challenged"),
     /** It also counts as overdue, as it does in every other figure. */
     AWAITING_SIGN_OFF("is awaiting sign-off", "are awaiting sign-off"),
     POSTPONED("has been postponed", "have been postponed"),
@@ -337,7 +341,12 @@ public record Task(
 
   /** Returns what stands for the step in the task of answering a challenge. */
   public static String stepOf(Challenge challenge) {
-    return (challenge.isDisagreement() ? DISAGREEMENT : "challenge ") + challenge.sequence();
+    return (challenge.isDisagreement() ? DISAGREEMENT : CHALLENGE) + challenge.sequence();
+  }
+
+  /** Whether its step is one that {@link #stepOf} gives, and so is no step of a review. */
+  public boolean namesChallenge() {
+    return step.startsWith(DISAGREEMENT) || step.startsWith(CHALLENGE);
   }
 
   public boolean isPaused() {

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.candour.application.reporting.exceptions.CaseExceptions;
 import org.candour.application.reporting.exceptions.ExceptionLine;
+import org.candour.application.reporting.figures.FullReviews;
 import org.candour.config.PolicyFixtures;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -637,6 +638,42 @@ class ExceptionsTest {
               assertThat(ExceptionLine.of(item, FRAMEWORK).note())
                   .isEqualTo("Answer: the decision stands");
             });
+  }
+
+  @Test
+  void a_challenge_that_is_answered_on_its_own_day_says_so_without_the_answers_words() {
+    CaseDriver mk = MiltonKeynesChildFixture.decided().on("2026-03-20");
+    mk.by("safeguarding-scrutineer")
+        .does(
+            mk.answers(
+                "scrutineer", "challenges", Map.of("challenge", CaseDriver.text("Invented."))));
+    assertThat(ExceptionLine.of(disagreements(mk).get(0), FRAMEWORK).dates())
+        .isEqualTo("Awaiting a response");
+
+    MiltonKeynesChildFixture.answerChallenge(mk);
+
+    assertThat(ExceptionLine.of(disagreements(mk).get(0), FRAMEWORK))
+        .extracting(ExceptionLine::note, ExceptionLine::dates)
+        .containsExactly("Answer: recorded in the case", "Answered 20 March 2026");
+  }
+
+  @Test
+  void a_live_review_is_statutory_by_its_outcome_and_not_by_its_type() {
+    CaseDriver mk =
+        MiltonKeynesChildFixture.begun(MiltonKeynesChildFixture.referred(), "tvp", "mkuh")
+            .on("2026-03-17");
+    mk.does(
+        mk.decides(
+            "lcrp",
+            MiltonKeynesChildFixture.panel(mk),
+            "recommendation",
+            "cle",
+            MiltonKeynesChildFixture.DECISION,
+            MiltonKeynesChildFixture.ayes()));
+    FullReviews full = new FullReviews(FRAMEWORK);
+
+    assertThat(full.isUnderStatute(summary(mk))).isFalse();
+    assertThat(full.isUnderStatute(summary(MiltonKeynesChildFixture.decided()))).isTrue();
   }
 
   @Test

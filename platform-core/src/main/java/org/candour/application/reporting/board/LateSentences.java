@@ -70,7 +70,7 @@ record LateSentences(
 
   private String position(LateItem.Line lead) {
     if (lead.standing() == Standing.CHALLENGED) {
-      return "has been challenged or sent back.";
+      return lead.isSentBack() ? "has been sent back." : "has been challenged.";
     }
     if (lead.standing() == Standing.PAST_TARGET) {
       return isOwnDate(lead)

@@ -95,15 +95,14 @@ record ReportsAwaitingReply(RequestContext request, ReviewSummaries summaries) {
   private PaperBlock.Line line(Wait wait) {
     LocalDate sent = wait.task().timing().since();
     OwingParty body = OwingParty.of(new Owner.Outside(wait.task().owner().name()));
-    String time =
-        sent.isBefore(summaries.day())
-            ? "for " + SummaryLine.time(sent, summaries.day())
-            : "since today";
+    String name = body.inSentence(request.framework());
     return new SummaryLine(
             wait.review().reference(),
             "Sent " + LateBlocks.shortDate(sent),
             "The report",
-            "has been with " + body.inSentence(request.framework()) + " " + time + ".",
+            sent.isBefore(summaries.day())
+                ? "has been with " + name + " for " + SummaryLine.time(sent, summaries.day()) + "."
+                : "was sent to " + name + " today.",
             "No reply is recorded."
                 + Resubmissions.of(wait.review(), request, summaries)
                     .map(rounds -> " " + rounds.requests())

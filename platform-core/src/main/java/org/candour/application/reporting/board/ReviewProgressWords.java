@@ -24,6 +24,7 @@ import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.summary.OwingParty;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.tasks.StepDependencies;
@@ -379,7 +380,23 @@ record ReviewProgressWords(
   /** A sentence about a task, divided where it begins to differ from one about another. */
   private record Wait(String opening, String rest) {}
 
+  /**
+   * Whether a step led up to a report that has since been signed off, as one left blank in a review
+   * that was added under way. The review is not waiting for it, unless the report was sent back.
+   */
+  private boolean isOvertaken(Task task) {
+    return showsDates
+        && review.signedOff().filter(signed -> !task.timing().since().isAfter(signed)).isPresent()
+        && resubmissions.filter(rounds -> rounds.sentAgain().isEmpty()).isEmpty()
+        && step(task).filter(step -> !isToDecideAgain(framework, review, step)).isPresent()
+        && pathway(task).filter(type -> ReportSignOff.comesAfter(type, task.step())).isPresent();
+  }
+
   private Wait waitFor(Task task, String adverb) {
+    if (isOvertaken(task)) {
+      return new Wait(
+          "The case " + adverb + "has no record of this earlier work: ", withOwner(task));
+    }
     if (task.kind().isForAgency()) {
       return new Wait("It is " + adverb + "waiting ", forAgencies(task));
     }
@@ -404,8 +421,14 @@ record ReviewProgressWords(
     return task.timing().from().map(LondonTime::dayOf).filter(arose::isBefore).orElse(arose);
   }
 
-  /** Such as "for the partners to commission a reviewer." Empty if it is not an instruction. */
+  /**
+   * Such as "for the partners to commission a reviewer." Empty if it is not an instruction, or the
+   * review has gone past it.
+   */
   Optional<String> forOwner(Task task) {
+    if (isOvertaken(task)) {
+      return Optional.empty();
+    }
     if (task.kind().isForAgency()) {
       return Optional.of(forAgencies(task));
     }

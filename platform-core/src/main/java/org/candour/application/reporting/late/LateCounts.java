@@ -22,15 +22,25 @@ public record LateCounts(Map<Key, Long> counts) {
    *
    * @param onlyTask whether it is a review that has this standing through a task, and not through
    *     its own time limit
+   * @param sentBack whether it counts as challenged because its decision was sent back
    */
-  public record Key(LateItem.Kind kind, Task.Standing standing, boolean onlyTask) {
+  public record Key(
+      LateItem.Kind kind, Task.Standing standing, boolean onlyTask, boolean sentBack) {
+    public Key(LateItem.Kind kind, Task.Standing standing, boolean onlyTask) {
+      this(kind, standing, onlyTask, false);
+    }
+
     public Key(LateItem.Kind kind, Task.Standing standing) {
       this(kind, standing, false);
     }
 
-    static Key of(LateItem.Kind kind, Task.Standing standing, boolean ownLimit) {
+    static Key of(LateItem.Kind kind, Task.Standing standing, boolean ownLimit, Task worst) {
       boolean dated = standing == Task.Standing.OVERDUE || standing == Task.Standing.PAST_TARGET;
-      return new Key(kind, standing, kind == LateItem.Kind.REVIEW && dated && !ownLimit);
+      return new Key(
+          kind,
+          standing,
+          kind == LateItem.Kind.REVIEW && dated && !ownLimit,
+          standing == Task.Standing.CHALLENGED && !worst.namesChallenge());
     }
   }
 
@@ -44,7 +54,11 @@ public record LateCounts(Map<Key, Long> counts) {
 
   /** Includes the reviews in which only a task has that standing. */
   public long count(LateItem.Kind kind, Task.Standing standing) {
-    return inItself(kind, standing) + throughTask(kind, standing);
+    return inItself(kind, standing) + throughTask(kind, standing) + sentBack(kind, standing);
+  }
+
+  private long sentBack(LateItem.Kind kind, Task.Standing standing) {
+    return counts.getOrDefault(new Key(kind, standing, false, true), 0L);
   }
 
   private long inItself(LateItem.Kind kind, Task.Standing standing) {
@@ -93,7 +107,22 @@ public record LateCounts(Map<Key, Long> counts) {
   }
 
   private Stream<String> clauses(Task.Standing standing) {
-    return Stream.concat(ownClause(standing).stream(), taskClause(standing).stream());
+    return Stream.concat(
+        Stream.concat(ownClause(standing).stream(), taskClause(standing).stream()),
+        Arrays.stream(LateItem.Kind.values())
+            .flatMap(kind -> sentBackClause(kind, standing).stream()));
+  }
+
+  private Optional<String> sentBackClause(LateItem.Kind kind, Task.Standing standing) {
+    long number = sentBack(kind, standing);
+    return number == 0
+        ? Optional.empty()
+        : Optional.of(
+            number
+                + (followsOverdue(kind, standing) ? " more " : " ")
+                + kind.noun(number)
+                + Plural.choose(number, " has", " have")
+                + " been sent back");
   }
 
   private Optional<String> ownClause(Task.Standing standing) {

@@ -71,7 +71,8 @@ public record LateItem(
     return LateCounts.Key.of(
         kind,
         standing,
-        tasks.stream().anyMatch(task -> task.ofReview() && task.standing() == standing));
+        tasks.stream().anyMatch(task -> task.ofReview() && task.standing() == standing),
+        tasks.get(0).task());
   }
 
   /** Returns its reference or, for an imported review, the name that the reader may see. */
@@ -204,6 +205,11 @@ public record LateItem(
 
     public boolean national() {
       return task.isNational();
+    }
+
+    /** Whether it is to reconsider a decision, rather than to answer a challenge. */
+    public boolean isSentBack() {
+      return standing == Standing.CHALLENGED && !task.namesChallenge();
     }
 
     /** Whether its date has passed or, without one, it has waited too long. */

@@ -69,7 +69,7 @@ record LateReview(ReviewSummary review, Task.Standing standing, List<Task> behin
 
   @Override
   public LateCounts.Key key() {
-    return LateCounts.Key.of(kind(), standing, ownLimit);
+    return LateCounts.Key.of(kind(), standing, ownLimit, behind.get(0));
   }
 
   @Override

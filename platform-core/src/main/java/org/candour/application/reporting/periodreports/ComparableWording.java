@@ -23,7 +23,9 @@ final class ComparableWording {
   private ComparableWording() {}
 
   static List<String> ofRow(List<String> cells) {
-    return withMeeting(cells).stream().map(cell -> of(withInstructions(cell))).toList();
+    return withMeeting(cells).stream()
+        .map(cell -> of(withInstructions(asChallenge(cell))))
+        .toList();
   }
 
   static String of(String text) {
@@ -39,6 +41,11 @@ final class ComparableWording {
         .replaceAll("We agreed (?=\\d+ action)", "We have completed 0 of ")
         // Earlier releases gave a plan's progress no date, and it moves until the period ends.
         .replaceAll("By \\d+ \\p{L}+ \\d{4}, we had completed ", "We have completed ");
+  }
+
+  /** Releases up to 1.3.0 did not say whether a review was challenged or sent back. */
+  private static String asChallenge(String cell) {
+    return cell.replaceAll("been (challenged or )?sent back", "been challenged");
   }
 
   /** Releases up to 1.3.0 named more tasks as if they had been done. */

@@ -43,6 +43,7 @@ class FrozenTablesTest {
       textBlock =
           """
           “Rapid reviews audited”|is overdue.; The task “Audit rapid reviews”|is overdue.; The task “Audit cases”|is overdue.
+          A review|has been challenged or sent back.; A review|has been sent back.; A review|is overdue.
           Rapid reviews audited|May; Audit rapid reviews|May; Audit rapid reviews|June
           “Hold a meeting and record its attendance (missed twice)”|is overdue.|Owner: Review Group.; A meeting of the Review Group|is overdue.|It has been missed twice.; A meeting of the Review Group|is overdue.|It has been missed 3 times.
           Recommendation: Visit.¶Recommendation: Ring.; What we recommended.¶Visit.¶Ring.; What we recommended.¶Visit.

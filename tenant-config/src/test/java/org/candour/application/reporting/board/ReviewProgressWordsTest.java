@@ -6,9 +6,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.reporting.late.LateCounts;
 import org.candour.application.reporting.late.LateItem;
 import org.candour.config.PolicyFixtures;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.summary.ReviewConcepts;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.tasks.Task;
@@ -116,6 +119,66 @@ class ReviewProgressWordsTest {
             "It has also waited 3 months for the clerk to file it; 3 months for the chair to sign it; and 3 months for the lead to send it.");
   }
 
+  @Test
+  void a_signed_off_review_does_not_wait_for_the_work_that_led_to_its_report() {
+    Task appoint = task("reviewer", Task.Kind.DO, TaskOwner.BUSINESS_UNIT, "Appoint a reviewer");
+    ReviewProgressWords words = signedOff(Optional.empty(), true);
+
+    assertThat(words.sentence(appoint))
+        .startsWith("The case has no record of this earlier work: Appoint a reviewer (");
+    String publish =
+        ReportSignOff.publishing(POLICY.pathway("child-rapid-review").orElseThrow())
+            .findFirst()
+            .orElseThrow()
+            .id();
+    assertThat(words.sentence(task(publish, Task.Kind.DO, TaskOwner.BUSINESS_UNIT, "Publish")))
+        .startsWith("It has waited 3 months");
+    assertThat(signedOff(Optional.empty(), false).sentence(appoint))
+        .as("for a reader who may not know of the sign-off")
+        .startsWith("It has waited 3 months");
+    Resubmissions sentBack = new Resubmissions("the Home Office", List.of(DAY), Optional.empty());
+    assertThat(
+            new ReviewProgressWords(
+                    POLICY, words.review(), true, List.of(), DAY, Optional.of(sentBack), Set.of())
+                .sentence(appoint))
+        .startsWith("It has waited 3 months");
+  }
+
+  @Test
+  void the_start_and_the_reviewer_lead_to_the_report_in_each_type_of_review() {
+    for (String id :
+        List.of("child-rapid-review", "adult-rapid-review", "domestic-homicide-rapid-review")) {
+      ReviewType type = POLICY.pathway(id).orElseThrow();
+
+      assertThat(List.of("begin", "reviewer"))
+          .as(id)
+          .allMatch(step -> ReportSignOff.comesAfter(type, step));
+      assertThat(ReportSignOff.publishing(type))
+          .isNotEmpty()
+          .noneMatch(step -> ReportSignOff.comesAfter(type, step.id()));
+    }
+  }
+
+  @Test
+  void a_challenge_is_told_apart_from_a_decision_that_was_sent_back() {
+    LateItem challenged = unanswered("challenge 7");
+    LateItem sentBack = unanswered("recommendation");
+
+    assertThat(new LateSentences(challenged, Optional.empty(), DAY, any -> false).line().toString())
+        .contains("has been challenged.");
+    assertThat(new LateSentences(sentBack, Optional.empty(), DAY, any -> false).line().toString())
+        .contains("has been sent back.");
+    LateCounts counts = LateCounts.of(List.of(challenged, unanswered("disagreement 2"), sentBack));
+    assertThat(counts.remainder())
+        .isEqualTo("2 reviews have been challenged, and 1 review has been sent back.");
+    assertThat(counts.count(Standing.CHALLENGED)).isEqualTo(3);
+  }
+
+  private static LateItem unanswered(String step) {
+    Task task = LateItem.Line.printed(step, "Answer", "Council", Task.Timing.undated(DAY));
+    return item(new LateItem.Line(task, Standing.CHALLENGED, "Awaiting a response"));
+  }
+
   private static ReviewProgressWords with(Task task) {
     return new ReviewProgressWords(POLICY, signedOff(MAY, true).review(), true, List.of(task), DAY);
   }
@@ -132,7 +195,7 @@ class ReviewProgressWordsTest {
         "Review",
         "T-1",
         "T-1",
-        Standing.OVERDUE,
+        tasks[0].standing(),
         List.of(tasks),
         "",
         "",
