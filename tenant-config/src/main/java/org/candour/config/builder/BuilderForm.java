@@ -15,6 +15,7 @@ import org.candour.config.form.FormField.Widget;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyFormSubmission;
+import org.candour.config.form.RemovedReferences;
 import org.candour.config.pathway.StepType;
 import org.candour.config.tree.PolicyNode;
 import org.candour.config.tree.PolicyPath;
@@ -172,7 +173,7 @@ public abstract class BuilderForm {
     }
     String text;
     try {
-      text = complete(document.text(), entries);
+      text = RemovedReferences.apply(policy, complete(document.text(), entries));
     } catch (IllegalArgumentException notEditable) {
       return new Result(
           List.of(

@@ -65,7 +65,9 @@ public record PolicySectionRemoval(
     if (!orphans.isEmpty()) {
       edits.addAll(0, addToRules(policy, orphans));
     }
-    String without = CriterionEdits.apply(policy, YamlEdits.apply(policy.yaml(), edits));
+    String without =
+        RemovedReferences.apply(
+            policy, CriterionEdits.apply(policy, YamlEdits.apply(policy.yaml(), edits)));
     List<FrameworkError> before =
         ParsedDraft.of(policy.yaml(), UploadContext.unknown()).frameworkErrors();
     return new PolicySectionRemoval(

@@ -231,7 +231,9 @@ record ObstacleFinder(
     // branches.
     boolean affected =
         before.step(closer.id()).isEmpty() || StepGraph.follows(after, step, closer, outcome);
+    // A notice that a case duty gives is still owed after the review has ended.
     return ruleOf(step).isPresent()
+        && step.sameAs().isEmpty()
         && !step.guard().evenWhenClosed()
         && !settledFirst
         && affected
