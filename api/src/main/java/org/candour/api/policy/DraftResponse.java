@@ -85,8 +85,8 @@ public record DraftResponse(
         Optional.of(draft.draft().basedOn()).filter(baseVersion -> draft.keepsWithdrawn()),
         draft.policy().text(),
         draft.policy().examples(),
-        read.frameworkErrors().stream().map(DefectResponse::of).toList(),
-        read.warnings().stream().map(DefectResponse::of).toList(),
+        read.draftErrors().stream().map(DefectResponse::of).toList(),
+        read.draftWarnings().stream().map(DefectResponse::of).toList(),
         draft.revisions().stream().map(revisionRow -> SaveResponse.of(revisionRow, draft)).toList(),
         draft.conflicts());
   }

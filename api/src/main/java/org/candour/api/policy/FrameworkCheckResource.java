@@ -82,9 +82,9 @@ public class FrameworkCheckResource extends AbstractResource {
                         .toList())
             .orElse(List.of());
     return new Trial(
-        reading.frameworkErrors().isEmpty() && examples.stream().allMatch(ExampleResponse::holds),
-        reading.frameworkErrors().stream().map(DefectResponse::of).toList(),
-        reading.warnings().stream().map(DefectResponse::of).toList(),
+        reading.draftErrors().isEmpty() && examples.stream().allMatch(ExampleResponse::holds),
+        reading.draftErrors().stream().map(DefectResponse::of).toList(),
+        reading.draftWarnings().stream().map(DefectResponse::of).toList(),
         examples);
   }
 

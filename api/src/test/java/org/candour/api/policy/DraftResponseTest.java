@@ -1,6 +1,8 @@
 package org.candour.api.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -11,6 +13,7 @@ import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftView;
 import org.candour.config.BundledFrameworks;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
 
 class DraftResponseTest {
@@ -33,5 +36,30 @@ class DraftResponseTest {
     assertEquals(
         DraftResponse.of(draft, due).warnings().size() + 1,
         DraftResponse.of(draft, due.plusDays(1)).warnings().size());
+  }
+
+  @Test
+  void a_gap_is_a_defect_and_not_a_warning() {
+    String text =
+        new String(BundledFrameworks.text(new PartnershipId("mk-together")), StandardCharsets.UTF_8)
+            .replace(
+                "nfa: { name: No further action, counts as: no-further-action }",
+                "nfa: { name: No further action, counts as: learning-review, closes: yes }");
+    DraftView draft =
+        new DraftView(
+            new DraftRow("d", "Changes", 1, DraftRow.State.OPEN, 1),
+            new PolicyText(text, ""),
+            List.of(),
+            Map.of(),
+            1,
+            Optional.empty(),
+            List.of(),
+            List.of());
+
+    DraftResponse response = DraftResponse.of(draft, LocalDate.of(2026, 5, 1));
+
+    assertTrue(
+        response.defects().toString().contains("leads to no work"), response.defects()::toString);
+    assertFalse(response.warnings().toString().contains("leads to no work"));
   }
 }

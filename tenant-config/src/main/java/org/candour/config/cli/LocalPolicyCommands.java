@@ -138,7 +138,7 @@ record LocalPolicyCommands(PrintStream to) {
         new FrameworkReader()
             .read(CliArguments.bytes(file), UploadContext.on(LocalDate.now(LondonTime.LONDON)));
     print(file, read);
-    if (read.framework().isEmpty()) {
+    if (read.framework().isEmpty() || !read.draftErrors().isEmpty()) {
       return Optional.empty();
     }
     Framework framework = read.framework().get();
@@ -154,8 +154,8 @@ record LocalPolicyCommands(PrintStream to) {
   }
 
   private void print(Path file, FrameworkReadResult read) {
-    read.frameworkErrors().forEach(error -> print(file, "", error));
-    read.warnings().forEach(error -> print(file, "warning: ", error));
+    read.draftErrors().forEach(error -> print(file, "", error));
+    read.draftWarnings().forEach(error -> print(file, "warning: ", error));
   }
 
   private void print(Path file, String kind, FrameworkError error) {

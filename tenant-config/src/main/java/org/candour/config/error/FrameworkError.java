@@ -47,7 +47,15 @@ public record FrameworkError(SourceLocation location, Kind kind, List<String> ar
     return index < arguments.size() ? arguments.get(index) : "";
   }
 
-  /** Returns whether this is only a warning. A framework with warnings can still be published. */
+  /**
+   * Returns whether a draft that has this cannot be sent for approval. A gap is an error in a
+   * draft, but only a warning in a published policy, which must still load.
+   */
+  public boolean stopsSending() {
+    return !isWarning() || kind == Kind.GAP;
+  }
+
+  /** Returns whether a framework that has this can still be loaded. */
   public boolean isWarning() {
     return kind.sort == Category.WARNING;
   }

@@ -48,6 +48,20 @@ public record ParsedDraft(
         read.warnings());
   }
 
+  /** Returns everything in the text that stops it from being sent for approval. */
+  public List<FrameworkError> draftErrors() {
+    return result().draftErrors();
+  }
+
+  /** Returns the warnings that do not stop it from being sent. */
+  public List<FrameworkError> draftWarnings() {
+    return result().draftWarnings();
+  }
+
+  private FrameworkReadResult result() {
+    return new FrameworkReadResult(framework, examples, frameworkErrors, warnings);
+  }
+
   /** Returns the editable policy; empty if the YAML is invalid and can only be fixed as text. */
   public Optional<EditablePolicy> text() {
     return written.parts();

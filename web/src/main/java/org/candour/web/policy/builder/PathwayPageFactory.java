@@ -156,18 +156,18 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
   private List<PathwayPage.Point> points(String url) {
     FormErrorFormatter formatter = draft.plainChecks();
     return Stream.concat(
-            draft.read().frameworkErrors().stream(),
-            draft.read().warnings().stream()
+            draft.read().draftErrors().stream(),
+            draft.read().draftWarnings().stream()
                 .filter(warning -> (warning.location().path() + ".").startsWith(path() + ".")))
         .map(
             problem ->
                 new PathwayPage.Point(
                     formatter.message(problem),
-                    problem.isWarning()
+                    !problem.stopsSending()
                         ? draft.url() + "/checks"
                         : draft.returningTo(
                             url, draft.sectionUrl(EditTarget.pathToFix(problem), "")),
-                    !problem.isWarning()))
+                    problem.stopsSending()))
         .distinct()
         .toList();
   }
@@ -177,7 +177,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     if (UnreachableSteps.in(review).isEmpty()) {
       passed.add("Every step can be reached");
     }
-    if (draft.read().frameworkErrors().isEmpty()) {
+    if (draft.read().draftErrors().isEmpty()) {
       passed.add("The policy has no errors");
     }
     return passed;

@@ -128,6 +128,6 @@ public record DraftTextPage(
   }
 
   private static List<LineError> lineErrors(FrameworkReadResult result) {
-    return result.frameworkErrors().stream().map(LineError::of).toList();
+    return result.draftErrors().stream().map(LineError::of).toList();
   }
 }

@@ -66,7 +66,7 @@ public class SubmitDraftController extends AbstractPageController {
   public Response form() {
     OpenDraft open = open();
     FormData defaults = defaults(open.draft());
-    if (open.read().frameworkErrors().isEmpty()) {
+    if (open.read().draftErrors().isEmpty()) {
       return flow(open).show(defaults);
     }
     FieldError error =

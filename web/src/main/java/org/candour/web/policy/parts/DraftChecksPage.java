@@ -33,7 +33,7 @@ public record DraftChecksPage(
         draft.revisionToken(draft.newestRevision()),
         blockers,
         draft.frameworkErrors().stream().map(error -> problem(draft, formatter, error)).toList(),
-        draft.read().warnings().stream()
+        draft.read().draftWarnings().stream()
             .filter(warning -> warning.kind() != FrameworkError.Kind.DROPPED_WHEN_CLOSED)
             .map(error -> problem(draft, formatter, error))
             .toList(),

@@ -39,7 +39,7 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
           "(pathway|part|chapters|overview/[a-z]+)(\\?at=([a-z0-9.-]|%20|%5B|%5D)+)?|build/[a-z][a-z0-9_.-]*");
 
   List<FrameworkError> frameworkErrors() {
-    return read.frameworkErrors();
+    return read.draftErrors();
   }
 
   /** Returns the formatter that words validation messages without ids. */

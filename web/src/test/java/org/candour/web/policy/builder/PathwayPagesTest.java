@@ -218,4 +218,25 @@ class PathwayPagesTest {
     assertThat(form(withLocalReview(), steps).select("details#group-source summary").text())
         .isEqualTo("Source: Local decision");
   }
+
+  @Test
+  void a_gap_is_an_error_because_it_stops_the_draft_being_sent() {
+    CasePageFixture scene = CasePageFixture.rapidReview();
+    PolicyPath option =
+        PolicyPath.ofStep(scene.type, ReviewOutcome.mainDecisions(scene.type).get(0).id())
+            .child("options")
+            .child("idle");
+    Map<String, String> idle =
+        Map.of("name", "Idle", "counts as", "learning-review", "closes", "yes");
+    OpenDraft draft = draft(scene, text -> YamlEdits.set(text, option, idle));
+    ReviewType review =
+        draft.read().framework().orElseThrow().pathway(scene.type.id()).orElseThrow();
+
+    Document page = pathway(draft, review);
+
+    assertThat(page.select("li:contains(leads to no work)").text()).endsWith("Error");
+    assertThat(page.text()).doesNotContain("The policy has no errors");
+    assertThat(pathway(draft(scene, text -> text), scene.type).text())
+        .contains("The policy has no errors");
+  }
 }
