@@ -982,7 +982,7 @@ components:
         lookedAtUnchecked: { type: boolean, description: "Must be true if anything could not be searched." }
     ConfirmRelease:
       type: object
-      description: Confirms the draft, as the person it was sent to.
+      description: Confirms the draft, as the person it was sent to. They also declare that they have read its `copyCheck`, if it has one, and accept any differences, or that the copy could not be compared.
       required: [do, review, step, draft]
       additionalProperties: false
       properties:

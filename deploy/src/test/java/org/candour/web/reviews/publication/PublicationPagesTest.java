@@ -476,9 +476,13 @@ class PublicationPagesTest {
   void both_checkers_see_how_a_copy_differs_and_publishing_it_takes_a_reason() {
     prepareCopyOf("This paper is <true>, and says nothing about anyone.");
     String[] difference = {"differs from version 1", "<mark>true</mark>", "<mark>invented</mark>"};
-    assertThat(tab("mo")).contains(difference);
+    assertThat(tab("mo"))
+        .contains(difference)
+        .containsSubsequence("a reason will be needed to publish it", "Send for confirmation");
     done(review.submit("sam", ""));
-    assertThat(tab("sam")).contains(difference);
+    assertThat(tab("sam"))
+        .contains(difference)
+        .contains("you have read the differences", "and that you accept them");
     confirmAndWait();
 
     assertThat(tab("mo"))
@@ -496,8 +500,9 @@ class PublicationPagesTest {
   @Test
   void a_true_copy_is_published_without_a_reason() {
     prepareCopyOf("This paper is invented,\nand says nothing about anyone.");
+    assertThat(tab("mo")).doesNotContain("a reason will be needed");
     done(review.submit("sam", ""));
-    assertThat(tab("sam")).contains("has the same words as version 1");
+    assertThat(tab("sam")).contains("has the same words as version 1").doesNotContain("you accept");
     confirmAndWait();
 
     assertThat(tab("mo")).doesNotContain("You can continue if you give a reason");
@@ -507,8 +512,10 @@ class PublicationPagesTest {
   @Test
   void a_copy_that_cannot_be_compared_says_so_and_takes_a_reason() {
     prepareCopyOf("...");
+    assertThat(tab("mo")).contains("a reason will be needed to publish it");
     done(review.submit("sam", ""));
-    assertThat(tab("sam")).contains("could not be compared with version 1");
+    assertThat(tab("sam"))
+        .contains("could not be compared with version 1", "and that you accept the PDF");
     confirmAndWait();
 
     assertThat(PublishingCase.refusal(review.publish(true, ""))).contains("could not be compared");
