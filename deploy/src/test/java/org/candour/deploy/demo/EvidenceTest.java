@@ -41,6 +41,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ActionSummary;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -132,6 +133,32 @@ class EvidenceTest {
     assertThat(fixture.download(MANAGER, "", Map.of()).document()).contains("Call the engineer.");
     assertThat(accessLog(reference))
         .anyMatch(row -> row.contains("Imran") && row.contains("inspector, downloaded"));
+  }
+
+  @Test
+  void a_reworded_recommendation_gives_its_earlier_words_with_the_same_protection()
+      throws IOException {
+    String reference = fixture.review("Ivo Tremlett", "information-sharing");
+    run(
+        reference,
+        "Ivo Tremlett",
+        """
+        - { do: agree-actions, review: review-1, matchReason: The owner knows him., recommends: Visit Ivo Tremlett weekly., actions: [{ what: Book visits., measure: None is missed., agency: mkuh, by: T+90 }] }
+        - { do: propose-recommendation, review: review-1, changes: recommendation-1, recommends: Ring on the day. }
+        - { do: propose-recommendation, review: review-1, changes: recommendation-2, recommends: Visit those at risk. }
+        - { do: do-step, review: review-1, step: referral-to-members }
+        - { do: do-step, review: review-1, step: desktop-exercise, basis: report, happened: T+0 }
+        - { do: do-step, review: review-1, step: learning, answer: plan }
+        """);
+
+    assertThat(fixture.download(SCRUTINEER, "", Map.of()).document())
+        .containsSubsequence(
+            "Ring on the day.",
+            "Reworded on " + LondonTime.format(demo.today()) + ". It was: Confirm that care",
+            "Visit those at risk.",
+            "It was: [Left out: it may identify a person]",
+            "Book visits.")
+        .doesNotContain("Tremlett");
   }
 
   @Test

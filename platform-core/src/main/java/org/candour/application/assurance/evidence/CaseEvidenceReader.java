@@ -1,5 +1,6 @@
 package org.candour.application.assurance.evidence;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -121,7 +122,25 @@ final class CaseEvidenceReader {
         made.text().displayText(),
         learning.themesOf(made.recommendation()),
         plan.response(made).map(response -> response.label()).orElse(""),
-        text(made.reason()));
+        text(made.reason()),
+        earlierWordings(made));
+  }
+
+  private List<ReviewEvidence.EarlierWording> earlierWordings(ActionPlan.Recommendation latest) {
+    List<ActionPlan.Recommendation> wordings =
+        plan.recommendations().stream()
+            .filter(made -> made.rewordedAs().equals(Optional.of(latest.recommendation())))
+            .sorted(Comparator.comparingLong(ActionPlan.Recommendation::sequence).reversed())
+            .toList();
+    List<ReviewEvidence.EarlierWording> earlier = new ArrayList<>();
+    ActionPlan.Recommendation next = latest;
+    for (ActionPlan.Recommendation was : wordings) {
+      LocalDate until =
+          opened.caseFile().journal().find(next.sequence()).orElseThrow().happened().day();
+      earlier.add(new ReviewEvidence.EarlierWording(until, was.text().displayText()));
+      next = was;
+    }
+    return earlier;
   }
 
   /** Returns an action that began in an imported plan, under its number and parent there. */

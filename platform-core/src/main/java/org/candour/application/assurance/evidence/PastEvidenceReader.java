@@ -37,7 +37,7 @@ record PastEvidenceReader(RequestContext request, PastReview review) {
             .map(
                 item ->
                     new ReviewEvidence.Recommendation(
-                        item.id(), number(item), item.text(), themes(item), "", ""))
+                        item.id(), number(item), item.text(), themes(item), "", "", List.of()))
             .toList(),
         actions(),
         0);

@@ -60,6 +60,11 @@ record ReviewChapter(
       rest.removeAll(actions);
       passages.add(new Passage.Heading("Recommendation " + made.number()));
       passages.add(new Passage.Words(made.text()));
+      for (ReviewEvidence.EarlierWording was : made.earlier()) {
+        passages.add(
+            new Passage.RunIn(
+                "Reworded on " + LondonTime.format(was.until()) + ".", " It was: " + was.text()));
+      }
       if (!made.response().isEmpty()) {
         passages.add(new Passage.RunIn("Response:", " " + made.response() + ". " + made.reason()));
       }

@@ -39,9 +39,21 @@ public record ReviewEvidence(
       boolean repeated,
       List<String> addressedBy) {}
 
-  /** A recommendation, with the partnership's response and its reason for that. */
+  /**
+   * A recommendation, with the partnership's response and its reason for that, and its earlier
+   * wordings, latest first.
+   */
   public record Recommendation(
-      String id, String number, String text, List<String> themes, String response, String reason) {}
+      String id,
+      String number,
+      String text,
+      List<String> themes,
+      String response,
+      String reason,
+      List<EarlierWording> earlier) {}
+
+  /** What a recommendation said until the day on which it was reworded. */
+  public record EarlierWording(LocalDate until, String text) {}
 
   /**
    * An action.
@@ -147,7 +159,10 @@ public record ReviewEvidence(
                         text.apply(each.text()),
                         each.themes(),
                         each.response(),
-                        text.apply(each.reason())))
+                        text.apply(each.reason()),
+                        each.earlier().stream()
+                            .map(was -> new EarlierWording(was.until(), text.apply(was.text())))
+                            .toList()))
             .toList(),
         actions.stream()
             .map(

@@ -62,8 +62,12 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
   private ProposalText text(ActionPlan.Recommendation adopted) {
     List<String> details = new ArrayList<>();
     adopted.how().ifPresent(how -> details.add("How: " + sentence(how)));
-    plan.response(adopted).ifPresent(given -> details.add("Response: " + given.label() + "."));
-    adopted.reason().ifPresent(reason -> details.add("Reason: " + sentence(reason)));
+    if (adopted.rewordedAs().isPresent()) {
+      details.add("It was reworded as " + Sentence.ofId(adopted.rewordedAs().get()) + ".");
+    } else {
+      plan.response(adopted).ifPresent(given -> details.add("Response: " + given.label() + "."));
+      adopted.reason().ifPresent(reason -> details.add("Reason: " + sentence(reason)));
+    }
     if (adopted.answer().isEmpty() && actionsFor(adopted.recommendation()).isEmpty()) {
       details.add("It has no action or response.");
     }

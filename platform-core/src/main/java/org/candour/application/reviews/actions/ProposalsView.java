@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.StepItems;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.AdoptingSteps;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.publication.ReleasableFiles;
+import org.candour.engine.reports.ReportSignOff;
 
 /** What is proposed in one review, as far as a reader may see it, and what they may do to it. */
 public record ProposalsView(CaseView view, ReviewStatus review, PlanProposals proposals) {
@@ -33,6 +36,27 @@ public record ProposalsView(CaseView view, ReviewStatus review, PlanProposals pr
   /** Returns the step that will adopt the actions. */
   public Optional<StepStatus> actionStep() {
     return new AdoptingSteps(review).forActions();
+  }
+
+  /** Whether this id is of an adopted recommendation, or of a proposal to reword one. */
+  public boolean rewords(String id) {
+    return !id.startsWith(ProposalEvent.ID_PREFIX)
+        || recommendations().stream()
+            .anyMatch(made -> made.proposal().equals(id) && made.supersedes().isPresent());
+  }
+
+  /** Whether the review's report has been published. Something in its place does not count. */
+  public boolean isReportPublished() {
+    return review.statusesOf(ReportSignOff.publishing(review.type()).toList()).stream()
+        .filter(status -> status.state() == StepStatus.State.MET)
+        .anyMatch(
+            status ->
+                !ReleasableFiles.of(
+                        review,
+                        status.step().id(),
+                        PublicationRules.of(status.step()).orElseThrow(),
+                        view.history())
+                    .isWithheld(status.outcome()));
   }
 
   /** Whether the reader may add a recommendation, or propose a change to an adopted one. */

@@ -29,11 +29,16 @@ record RecommendationForm(ProposalsView proposed, FormFrame frame, Optional<Stri
    * What the page shows.
    *
    * @param note who will see it, and what adopts it
+   * @param published whether it changes words that have been published
    */
-  public record View(FormFrame frame, String note, boolean asksHow, ProposalButtons buttons) {}
+  public record View(
+      FormFrame frame, String note, boolean published, boolean asksHow, ProposalButtons buttons) {}
 
   FormFlow flow(Optional<Value> text, Optional<Value> how, ProposalButtons buttons) {
-    View page = new View(frame, note(), PlanRules.mustSayHow(proposed.review().type()), buttons);
+    boolean published =
+        changes.filter(proposed::rewords).isPresent() && proposed.isReportPublished();
+    View page =
+        new View(frame, note(), published, PlanRules.mustSayHow(proposed.review().type()), buttons);
     return FormFlow.of(
             "actions/recommend.vm",
             CaseHeader.subpage(proposed.view(), frame.heading()),

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.papers.PlanText;
+import org.candour.application.cases.papers.ProposalText;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.domain.criteria.Value;
@@ -14,8 +16,10 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.actions.ActionValidator;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.web.CasePageFixture;
 import org.candour.web.PlanFixture;
 import org.candour.web.TestPageRenderer;
@@ -198,5 +202,47 @@ class ProposalPagesTest {
     assertThat(shown(recommendation)).contains("Tell them.", "It stays a proposal");
     assertThat(action.errors(FormData.empty())).isNotEmpty();
     assertThat(action.errors(FormData.empty().with("do", "remove"))).isEmpty();
+  }
+
+  @Test
+  void an_earlier_wording_is_said_to_be_reworded_and_not_superseded() {
+    CaseView view = PlanFixture.proposed().with(rewording()).view();
+    ActionPlan adopted = view.proposals().draft(view.assessment().plan());
+    PlanText text = new PlanText(view, "review-1", adopted, view.proposals());
+
+    assertThat(
+            String.join(" ", text.recommendations().stream().map(ProposalText::paragraph).toList()))
+        .contains("Listen. It was reworded as recommendation 3.", PlanFixture.REFUSAL)
+        .doesNotContain("Superseded", "after it had been adopted");
+  }
+
+  private static JournalEvent rewording() {
+    return new ProposalEvent.RecommendationProposed(
+        "proposal-2",
+        "review-1",
+        Optional.of("recommendation-1"),
+        Map.of(Recommended.TEXT, new Value.Text("Listen well.")));
+  }
+
+  @Test
+  void rewording_warns_once_the_report_is_published() {
+    String warning = "The report has been published";
+    CasePageFixture fixture = PlanFixture.proposed().with(rewording());
+    assertThat(changeForm(fixture, "recommendation-2")).doesNotContain(warning);
+
+    fixture.type.steps().stream()
+        .filter(step -> PublicationRules.of(step).isPresent())
+        .forEach(step -> fixture.doneOutside(step.id()));
+
+    assertThat(changeForm(fixture, "recommendation-2")).contains(warning);
+    assertThat(changeForm(fixture, "proposal-2")).contains(warning);
+  }
+
+  private static String changeForm(CasePageFixture fixture, String id) {
+    CaseView view = fixture.view();
+    ProposalsView proposed = ProposalsView.of(view, view.assessment().reviews().get(0));
+    return shown(
+        new RecommendationForm(proposed, FRAME, Optional.of(id))
+            .flow(Optional.empty(), Optional.empty(), BUTTONS));
   }
 }
