@@ -539,7 +539,7 @@ final class ChangeFinder {
   }
 
   private static String quoted(List<String> lines) {
-    return "“" + WordDiff.shorten(PolicyStatement.joinLines(lines).replaceFirst("\\.$", "")) + "”";
+    return WordDiff.quote(PolicyStatement.joinLines(lines).replaceFirst("\\.$", ""));
   }
 
   private String inValues(PolicyNode old, PolicyNode now) {
@@ -581,7 +581,7 @@ final class ChangeFinder {
   }
 
   private void compareRule(PolicyPath at, Rule old, Rule now) {
-    String subject = at.isRoot() ? "“" + WordDiff.shorten(now.text()) + "”: " : in(at);
+    String subject = at.isRoot() ? WordDiff.quote(now.text()) + ": " : in(at);
     if (old.level() != now.level() || !old.setAside().equals(now.setAside())) {
       add(
           at,
@@ -623,16 +623,12 @@ final class ChangeFinder {
         add(
             PolicyPath.ROOT,
             Risk.REMOVAL,
-            "The rule “" + WordDiff.shorten(old.text()) + "” is removed",
+            "The rule " + WordDiff.quote(old.text()) + " is removed",
             false);
       } else if (now != null
           && comparison.oldFramework().rules().values().stream()
               .noneMatch(rule -> rule.text().equals(now.text()))) {
-        add(
-            PolicyPath.ROOT,
-            Risk.ADDITION,
-            "New rule “" + WordDiff.shorten(now.text()) + "”",
-            false);
+        add(PolicyPath.ROOT, Risk.ADDITION, "New rule " + WordDiff.quote(now.text()), false);
       }
     }
   }

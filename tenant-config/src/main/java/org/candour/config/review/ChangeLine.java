@@ -79,11 +79,39 @@ public record ChangeLine(String text, Risk risk, String effect, List<String> typ
                                     .noneMatch(change -> change.causes().test(difference)),
                         List.of())));
     Map<Kind, List<ChangeLine>> groups = new EnumMap<>(Kind.class);
-    for (Found change : all) {
-      groups.computeIfAbsent(change.kind(), kind -> new ArrayList<>()).add(of(change, cases));
-    }
-    groups.values().forEach(lines -> lines.sort(Comparator.comparing(ChangeLine::risk)));
+    all.stream()
+        .collect(Collectors.groupingBy(Found::kind))
+        .forEach((kind, found) -> groups.put(kind, lines(found, cases)));
     return groups;
+  }
+
+  /** Puts the riskiest first. Neighbours that share one effect give it once. */
+  private static List<ChangeLine> lines(List<Found> changes, List<List<CaseDifference>> cases) {
+    record Caused(ChangeLine line, List<List<CaseDifference>> differences) {}
+    List<Caused> sorted =
+        changes.stream()
+            .map(
+                change ->
+                    new Caused(
+                        of(change, cases),
+                        cases.stream()
+                            .map(each -> each.stream().filter(change.causes()).toList())
+                            .toList()))
+            .sorted(Comparator.comparing(caused -> caused.line().risk()))
+            .toList();
+    List<ChangeLine> lines = new ArrayList<>();
+    List<List<CaseDifference>> above = List.of();
+    for (Caused caused : sorted) {
+      ChangeLine line = caused.line();
+      long affected = count(caused.differences(), any -> true);
+      String same = "Affects the same live " + Plural.choose(affected, "case", "cases");
+      lines.add(
+          affected > 0 && caused.differences().equals(above)
+              ? new ChangeLine(line.text(), line.risk(), same, line.types())
+              : line);
+      above = caused.differences();
+    }
+    return lines;
   }
 
   /** Returns the lines of every group, in order. */
@@ -95,23 +123,27 @@ public record ChangeLine(String text, Risk risk, String effect, List<String> typ
     Predicate<CaseDifference> losesQuorum =
         difference -> difference.kind() == CaseDifference.Kind.NO_QUORUM;
     long stranded = count(cases, change.causes().and(losesQuorum));
-    long affected = count(cases, change.causes().and(losesQuorum.negate()));
+    long affected = count(cases, change.causes());
     long overdue = count(cases, change.causes().and(CaseDifference::overdue));
     List<String> effect = new ArrayList<>();
-    Risk risk = affected + stranded > 0 ? Risk.AFFECTS_CASES : change.risk();
+    Risk risk = affected > 0 ? Risk.AFFECTS_CASES : change.risk();
     if (stranded > 0) {
       effect.add(
-          Plural.count(stranded, "live case", "live cases") + " cannot reach a quorum until moved");
+          Plural.count(stranded, "live case", "live cases")
+              + " would have too few panel members for a decision until "
+              + Plural.choose(stranded, "it is", "they are")
+              + " moved");
     }
     if (overdue > 0) {
       risk = Risk.MAKES_OVERDUE;
       effect.add(Plural.count(overdue, "live case falls", "live cases fall") + " due at once");
     }
-    if (affected > overdue) {
-      long others = affected - overdue;
+    long others =
+        affected - count(cases, change.causes().and(losesQuorum.or(CaseDifference::overdue)));
+    if (others > 0) {
       effect.add(
           others
-              + (overdue > 0 ? " more" : "")
+              + (others < affected ? " more" : "")
               + Plural.choose(others, " live case changes", " live cases change"));
     }
     return new ChangeLine(

@@ -33,7 +33,7 @@ final class WordDiff {
     String gone = String.join(" ", was.subList(start, was.size() - end));
     String added = String.join(" ", is.subList(start, is.size() - end));
     if (gone.isEmpty() || added.isEmpty()) {
-      return gone.isEmpty() ? "adds “" + shorten(added) + "”" : "removes “" + shorten(gone) + "”";
+      return gone.isEmpty() ? "adds " + quote(added) : "removes " + quote(gone);
     }
     List<String> onlyNew = without(added, gone);
     List<String> onlyOld = without(gone, added);
@@ -43,8 +43,8 @@ final class WordDiff {
         && added.contains(String.join(" ", onlyNew))
         && gone.contains(String.join(" ", onlyOld))) {
       return onlyOld.isEmpty()
-          ? "adds “" + shorten(String.join(" ", onlyNew)) + "”"
-          : "removes “" + shorten(String.join(" ", onlyOld)) + "”";
+          ? "adds " + quote(String.join(" ", onlyNew))
+          : "removes " + quote(String.join(" ", onlyOld));
     }
     boolean number = gone.matches("\\d+") && added.matches("\\d+");
     if (!number) {
@@ -89,5 +89,15 @@ final class WordDiff {
 
   static String shorten(String text) {
     return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH).stripTrailing() + "…" : text;
+  }
+
+  /** Shortens a phrase and puts it in quotation marks, which never stand next to its own. */
+  static String quote(String phrase) {
+    String text = shorten(phrase);
+    if (text.matches("“[^“”]*”")) {
+      return text;
+    }
+    boolean doubled = text.startsWith("“") || text.endsWith("”");
+    return "“" + (doubled ? text.replace('“', '‘').replace('”', '’') : text) + "”";
   }
 }

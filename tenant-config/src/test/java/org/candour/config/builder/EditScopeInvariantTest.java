@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.Sample;
 import org.candour.config.example.PlayedReview;
 import org.candour.config.form.EditablePolicy;
@@ -275,6 +276,27 @@ class EditScopeInvariantTest {
             trial.differences().stream()
                 .anyMatch(found -> found.kind() == CaseDifference.Kind.NO_QUORUM))
         .isEqualTo(stranded);
+  }
+
+  @Test
+  void the_approver_is_told_once_that_a_replaced_panel_strands_a_case() {
+    EditablePolicy after =
+        BuilderEdits.replacing("local-authority", "health", "police")
+            .result()
+            .apply(BuilderEdits.base())
+            .orElseThrow();
+    CaseTrialResult trial = trial(BuilderEdits.LOCAL, after.framework().orElseThrow());
+
+    assertThat(
+            DraftComparison.of(BuilderEdits.base().yaml(), after.yaml())
+                .orElseThrow()
+                .lines(Optional.of(new LiveCaseEffects(List.of(trial.differences()), true))))
+        .filteredOn(line -> line.text().endsWith("is removed"))
+        .map(ChangeLine::effect)
+        .containsExactly(
+            "1 live case would have too few panel members for a decision until it is moved",
+            "Affects the same live case",
+            "Affects the same live case");
   }
 
   @Test

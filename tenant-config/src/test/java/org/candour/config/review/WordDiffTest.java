@@ -22,4 +22,11 @@ class WordDiffTest {
         .isEqualTo(
             "The Chair can extend it, with a reason → The Chair can extend it once, by a month, with a reason");
   }
+
+  @Test
+  void quotationMarksAreNeverDoubled() {
+    assertThat(WordDiff.of("It covers", "It covers “Audit”")).isEqualTo("adds “Audit”");
+    assertThat(WordDiff.of("It covers “A” and “B”", "It covers"))
+        .isEqualTo("removes “‘A’ and ‘B’”");
+  }
 }

@@ -51,7 +51,7 @@ public record ChangeSummary(
     if (effects.cases().stream()
         .flatMap(List::stream)
         .anyMatch(found -> found.kind() == CaseDifference.Kind.NO_QUORUM)) {
-      return "Some live cases could no longer reach a quorum unless they are moved to this version. Check the effect on live cases to see which."
+      return "Some live cases would have too few panel members for a decision until they are moved to this version. Check the effect on live cases to see which."
           + scope;
     }
     return (lines.stream().allMatch(line -> line.effect().isEmpty())

@@ -86,7 +86,7 @@ public record DryRunView(
         case QUORUM -> quotedStep + "has a different quorum: " + by;
         case NO_QUORUM ->
             quotedStep
-                + "cannot reach a quorum while the case stays on its version, because this version removes "
+                + "would have too few panel members for a decision while the case stays on its version, because this version removes "
                 + by
                 + ". Once this version is in force, appoint the new members and move the case. If its meeting has already started, book a later one first";
       };
