@@ -18,6 +18,7 @@ import org.candour.domain.time.DueDates;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -67,11 +68,14 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
           code(chased.review(), QuestionTasks.STEP + chased.question(), chased.agency()));
     }
     if (event instanceof ActionPlanEvent.ActionsReminded reminded) {
-      return reminded.actions().stream()
-          .flatMap(id -> plan.action(id).stream())
-          .map(action -> code(ReviewType.OF_CASE, action.action(), action.agency()));
+      return reminded.actions().stream().flatMap(id -> plan.action(id).stream()).map(Chase::codeOf);
     }
     return Stream.empty();
+  }
+
+  /** Returns the code under which an action's chases are kept. */
+  public static String codeOf(ActionStatus action) {
+    return code(ReviewType.OF_CASE, action.action(), action.agency());
   }
 
   private static String code(String review, String step, String agency) {

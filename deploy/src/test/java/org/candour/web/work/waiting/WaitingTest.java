@@ -183,6 +183,32 @@ class WaitingTest {
   }
 
   @Test
+  void a_reminder_asks_for_late_work_by_its_promised_date_until_that_has_passed() {
+    demo.waitDays(30);
+    List<WaitingItem> late =
+        Stream.<Predicate<WaitingItem>>of(
+                WaitingItem::isAction, item -> item.task().kind() == Task.Kind.RETURN)
+            .map(
+                kind -> first(kind.and(item -> item.row().overdue() && item.contact().isPresent())))
+            .toList();
+    for (WaitingItem item : late) {
+      setAddress(item, true);
+      done(run(call("Tomorrow.", demo.today().plusDays(1), item)));
+      assertThat(reminderOf(item)).contains("as promised").doesNotContain("it today");
+    }
+    demo.waitDays(2);
+    for (WaitingItem item : late) {
+      assertThat(reminderOf(item)).contains("it today").doesNotContain("as promised");
+    }
+  }
+
+  private String reminderOf(WaitingItem item) {
+    demo.emails(GRACE);
+    done(run(remind(item)));
+    return demo.emails(GRACE).stream().map(RenderedMail::items).toList().toString();
+  }
+
+  @Test
   void says_who_has_no_email_address_and_leaves_their_task_unchased() {
     WaitingItem unreachable = first(item -> item.isAction() && item.who().equals("Nina Calloway"));
     WaitingItem reachable = first(item -> item.task().kind() == Task.Kind.ANSWER_REQUEST);

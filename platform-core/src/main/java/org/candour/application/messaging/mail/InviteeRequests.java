@@ -55,8 +55,7 @@ record InviteeRequests(MailEnqueuer context, InvitedPerson invitee) {
     CaseRow row = context.caseById(caseId).orElseThrow();
     LoadedCase loaded = context.load(row);
     MailItem request =
-        new TaskMailRenderer(context, sender)
-            .task(MailKind.YOURS, task, loaded.assessment(), row.reference());
+        new TaskMailRenderer(context, sender).task(MailKind.YOURS, task, loaded, row.reference());
     if (task.isOverdue(context.now())) {
       return loaded.assessment().matter().isPresent()
           ? request

@@ -26,6 +26,7 @@ import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Chase;
 import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Authority;
@@ -54,11 +55,11 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                         task(
                             MailKind.of(row.kind()),
                             task,
-                            loaded.assessment(),
+                            loaded,
                             caseRow.reference(),
                             review -> nameFor(row.person(), loaded, review)))
                     .map(item -> isSentBack(task, loaded) ? item.withOpening(SENT_BACK) : item))
-        .or(() -> personalRequest(row, tasks, caseRow.reference()));
+        .or(() -> personalRequest(row, loaded, tasks, caseRow.reference()));
   }
 
   private static boolean isSentBack(Task task, LoadedCase loaded) {
@@ -74,7 +75,8 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   /** Words a reminder of something that the recipient was asked for by name. */
-  private Optional<MailItem> personalRequest(OutboxRow row, CaseTasks tasks, String reference) {
+  private Optional<MailItem> personalRequest(
+      OutboxRow row, LoadedCase loaded, CaseTasks tasks, String reference) {
     return tasks.all().stream()
         .filter(
             task ->
@@ -83,7 +85,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
                     && task.isCurrent(context.now())
                     && tasks.isFor(task, row.person()))
         .findFirst()
-        .map(task -> task(MailKind.of(row.kind()), task, tasks.assessment(), reference));
+        .map(task -> task(MailKind.of(row.kind()), task, loaded, reference));
   }
 
   /** Whether it is a reminder from the business unit of a task that has no general email. */
@@ -160,13 +162,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
             caseRow -> {
               LoadedCase loaded = context.load(caseRow);
               return find(loaded, code)
-                  .map(
-                      task ->
-                          task(
-                              MailKind.of(row.kind()),
-                              task,
-                              loaded.assessment(),
-                              caseRow.reference()));
+                  .map(task -> task(MailKind.of(row.kind()), task, loaded, caseRow.reference()));
             });
   }
 
@@ -183,19 +179,21 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   /** Words a task for someone who may know nothing else about the case. */
-  MailItem task(MailKind kind, Task task, Assessment assessment, String reference) {
-    return task(
-        kind, task, assessment, reference, review -> ReviewName.forWorkIn(review, task.step()));
+  MailItem task(MailKind kind, Task task, LoadedCase loaded, String reference) {
+    return task(kind, task, loaded, reference, review -> ReviewName.forWorkIn(review, task.step()));
   }
 
   private MailItem task(
       MailKind kind,
       Task task,
-      Assessment assessment,
+      LoadedCase loaded,
       String reference,
       Function<ReviewStatus, String> name) {
-    ReviewStatus review = assessment.review(task.review()).orElseThrow();
-    MailItem item = task(kind, task, review, reference, name);
+    ReviewStatus review = loaded.assessment().review(task.review()).orElseThrow();
+    // Work that is asked for again keeps its code, but not the promises of the earlier request.
+    Optional<Chase> chase =
+        lastChase(loaded, task.code()).filter(last -> !last.day().isBefore(task.timing().since()));
+    MailItem item = task(kind, task, review, promised(chase), reference, name);
     return review.type().isMatter() ? item.aboutMatter(reference) : item;
   }
 
@@ -203,6 +201,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
       MailKind kind,
       Task task,
       ReviewStatus review,
+      Optional<LocalDate> promised,
       String reference,
       Function<ReviewStatus, String> name) {
     TaskMailText text =
@@ -210,6 +209,7 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
             kind,
             reference,
             task.dueBefore().filter(due -> !task.isTarget()),
+            promised,
             context.now(),
             sender);
     Optional<Long> question = QuestionTasks.questionOf(task);
@@ -290,7 +290,11 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
     Predicate<PersonId> isOwner =
         person -> owners.isAssignedTo(person, action, hasAccess.test(person));
     MailItem item =
-        dueOn(action.dates().binding(), row, caseRow)
+        dueOn(
+                action.dates().binding(),
+                promised(lastChase(loaded, Chase.codeOf(action))),
+                row,
+                caseRow)
             .task(
                 "Complete action " + number,
                 MailItem.Link.to(
@@ -322,18 +326,29 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
         .findFirst()
         .map(
             due ->
-                dueOn(due, row, caseRow)
+                dueOn(due, Optional.empty(), row, caseRow)
                     .task(
                         "Your private task",
                         MailItem.Link.to(
                             "Open your notes", "cases", caseRow.reference(), "notes")));
   }
 
-  private TaskMailText dueOn(LocalDate day, OutboxRow row, CaseRow caseRow) {
+  private static Optional<Chase> lastChase(LoadedCase loaded, String code) {
+    return Optional.ofNullable(
+        Chase.in(loaded.caseFile().journal(), loaded.assessment().plan()).get(code));
+  }
+
+  private Optional<LocalDate> promised(Optional<Chase> chase) {
+    return chase.filter(last -> last.awaitsPromise(context.today())).flatMap(Chase::promised);
+  }
+
+  private TaskMailText dueOn(
+      LocalDate day, Optional<LocalDate> promised, OutboxRow row, CaseRow caseRow) {
     return new TaskMailText(
         MailKind.of(row.kind()),
         caseRow.reference(),
         Optional.of(LondonTime.endOf(day)),
+        promised,
         context.now(),
         sender);
   }

@@ -11,9 +11,15 @@ import org.candour.domain.time.LondonTime;
  * Words an email that asks for a task or an agency's return, or reminds the recipient of it.
  *
  * @param dueBefore the first instant that counts as late; empty if there is no deadline
+ * @param promised the date, still to come, by which its owner has promised it
  */
 record TaskMailText(
-    MailKind kind, String reference, Optional<Instant> dueBefore, Instant now, MailSender sender) {
+    MailKind kind,
+    String reference,
+    Optional<Instant> dueBefore,
+    Optional<LocalDate> promised,
+    Instant now,
+    MailSender sender) {
   static final String SECURE_RECORDS = "Please secure your records now";
 
   /**
@@ -42,7 +48,11 @@ record TaskMailText(
         link,
         isOverdue()
             ? List.of(
-                "Please complete it today, or " + sender.contactPhrase() + " to agree a date.")
+                "Please complete it "
+                    + whenLate()
+                    + ", or "
+                    + sender.contactPhrase()
+                    + " to agree a date.")
             : List.of(),
         "",
         due());
@@ -59,7 +69,7 @@ record TaskMailText(
       return returnItem(
           "Overdue: your return was due on " + MailDates.brief(due().orElseThrow()),
           "We have not yet received the return from " + agency + "." + meeting,
-          new MailItem.Link("Please send it today", path),
+          new MailItem.Link("Please send it " + whenLate(), path),
           "If you cannot, " + sender.contactPhrase() + " to agree a date.",
           "");
     }
@@ -131,6 +141,11 @@ record TaskMailText(
 
   private Optional<LocalDate> due() {
     return dueBefore.map(LondonTime::lastDay);
+  }
+
+  /** Says when late work is wanted. A promise does not move the deadline. */
+  private String whenLate() {
+    return promised.map(day -> "by " + MailDates.brief(day) + ", as promised").orElse("today");
   }
 
   private String by() {
