@@ -1254,6 +1254,7 @@ components:
       properties:
         marking: { description: The protective marking of each page. }
         pages: { description: "0 while it is being generated." }
+        takenOff: { description: "A line for each item on the pack's agenda that has since been taken off the meeting's." }
         frontSheet:
           description: "The labelled lines of page 1, then those of each case's summary. A summary is also the first of its case's `parts`."
     FrontSection:
@@ -1286,6 +1287,8 @@ components:
         file: { description: "The id of an attached file, which can be downloaded from the files of the case or meeting." }
         notPrinted: { description: Why that file is not in the PDF. }
         remarks: { description: "How the printed pages differ from that file, such as a simplified layout or omitted comments." }
+        replaces: { description: "A sentence that names the version of that file in an earlier pack, with its page." }
+        replacedBy: { description: "A sentence that names the version of that file in a later pack, with its page." }
         note: { description: The caller's private note on the part. }
     Passage:
       x-record: org.candour.api.meetings.packs.PackResponse$PassageResponse

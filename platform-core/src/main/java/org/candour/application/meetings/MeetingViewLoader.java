@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus;
@@ -28,8 +29,8 @@ public record MeetingViewLoader(RequestContext request) {
   }
 
   /**
-   * Returns a meeting's status at an earlier instant, with only the items in the given view and
-   * without their outcomes.
+   * Returns a meeting's status at an earlier instant, with only the items in the given view that
+   * had been listed by then, and without their outcomes.
    */
   public Optional<MeetingStatus> statusAt(MeetingView view, Instant at) {
     String body = view.status().body();
@@ -37,8 +38,12 @@ public record MeetingViewLoader(RequestContext request) {
     PartnershipData.StoredJournal journal = request.data().bodyJournal(body);
     BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
     Set<String> visible =
-        view.status().items().stream()
-            .map(MeetingStatus.ItemStanding::item)
+        bodyFile
+            .journal()
+            .asOf(at)
+            .active(AgendaEvent.ItemListed.class)
+            .map(AgendaEvent.ItemListed::item)
+            .filter(item -> view.status().item(item).isPresent())
             .collect(Collectors.toSet());
     return Engine.assess(bodyFile.withAgendasAsAt(at), meeting, at)
         .map(status -> status.only(visible).withholding(visible));

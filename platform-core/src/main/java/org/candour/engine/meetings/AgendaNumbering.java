@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.MeetingEvent.AgendaOrdered;
 import org.candour.engine.meetings.AgendaOrder.Position;
@@ -41,13 +42,52 @@ final class AgendaNumbering {
     chosen =
         orders.isEmpty()
             ? new AgendaOrdered(meeting.meeting(), List.of(), Map.of())
-            : orders.get(orders.size() - 1);
+            : withCasesPutBack(orders.get(orders.size() - 1), agenda, items);
     inFirstPack =
         orders.stream()
             .map(AgendaOrdered::numbers)
             .filter(numbers -> !numbers.isEmpty())
             .findFirst()
             .orElse(Map.of());
+  }
+
+  /**
+   * A case that is taken off and put back is a new item, but has the same number and place. The
+   * former item keeps them too, because a sent pack still lists it.
+   */
+  private static AgendaOrdered withCasesPutBack(
+      AgendaOrdered recorded, BusinessAgenda agenda, List<String> items) {
+    List<ItemListed> listings = agenda.listings(recorded.meeting());
+    List<String> sequence = new ArrayList<>(recorded.items());
+    Map<String, String> numbers = new HashMap<>(recorded.numbers());
+    for (ItemListed listed : listings) {
+      String item = listed.item();
+      for (ItemListed other : listings) {
+        String number = numbers.get(other.item());
+        if (number == null
+            || numbers.containsKey(item)
+            || !items.contains(item)
+            || !isSameDecision(listed, other)) {
+          continue;
+        }
+        boolean free =
+            numbers.entrySet().stream()
+                .filter(holder -> holder.getValue().equals(number))
+                .allMatch(holder -> agenda.wasTakenOff(holder.getKey()));
+        if (free || agenda.wasTakenOff(item)) {
+          numbers.put(item, number);
+          sequence.remove(item);
+          sequence.add(sequence.indexOf(other.item()) + 1, item);
+        }
+      }
+    }
+    return new AgendaOrdered(recorded.meeting(), sequence, numbers);
+  }
+
+  private static boolean isSameDecision(ItemListed item, ItemListed other) {
+    return item.caseId().equals(other.caseId())
+        && item.review().equals(other.review())
+        && item.step().equals(other.step());
   }
 
   AgendaOrder order() {
@@ -60,7 +100,7 @@ final class AgendaNumbering {
                     new Position(
                         item,
                         Objects.requireNonNull(numbers.get(item)),
-                        sent && !inFirstPack.containsKey(item)))
+                        sent && !inFirstPack.containsValue(numbers.get(item))))
             .sorted(
                 Comparator.comparingInt((Position position) -> wholePart(position.number()))
                     .thenComparing(Position::number))

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AgendaEvent.ItemRemoved;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
@@ -116,6 +118,16 @@ public final class BusinessAgenda {
         .active(AgendaOrdered.class)
         .filter(ordered -> ordered.meeting().equals(meeting))
         .toList();
+  }
+
+  /** Returns every item that was ever listed for a case at a meeting, earliest first. */
+  List<ItemListed> listings(String meeting) {
+    return today.active(ItemListed.class).filter(item -> item.meeting().equals(meeting)).toList();
+  }
+
+  /** Whether an item of a case has been taken off its agenda by today. */
+  boolean wasTakenOff(String item) {
+    return today.active(ItemRemoved.class).anyMatch(removed -> removed.item().equals(item));
   }
 
   public Optional<BusinessItem> item(String meeting, String id) {

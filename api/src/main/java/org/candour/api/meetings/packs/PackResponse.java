@@ -32,7 +32,8 @@ public record PackResponse(
     int pages,
     Optional<PackFileResponse> pdf,
     List<FrontSectionResponse> frontSheet,
-    List<PackPartResponse> parts)
+    List<PackPartResponse> parts,
+    Optional<String> takenOff)
     implements JsonResponse {
 
   /** The labelled lines of page 1 or of a summary. */
@@ -69,6 +70,8 @@ public record PackResponse(
       Optional<String> file,
       Optional<String> notPrinted,
       Optional<String> remarks,
+      Optional<String> replaces,
+      Optional<String> replacedBy,
       Optional<String> note,
       List<PassageResponse> passages)
       implements JsonResponse {}
@@ -104,7 +107,8 @@ public record PackResponse(
                         file.percent(),
                         file.failure().map(PackFailure::message))),
         frontSheet(view),
-        view.parts().stream().map(PackResponse::part).toList());
+        view.parts().stream().map(part -> part(part, view.changes())).toList(),
+        nonEmpty(String.join("\n", view.changes().takenOff())));
   }
 
   private static List<FrontSectionResponse> frontSheet(PackView view) {
@@ -168,7 +172,7 @@ public record PackResponse(
                     row.passages().stream().anyMatch(Passage.Urgent.class::isInstance)));
   }
 
-  private static PackPartResponse part(PackView.Part part) {
+  private static PackPartResponse part(PackView.Part part, PackView.Changes changes) {
     return new PackPartResponse(
         part.place().first(),
         part.place().pages(),
@@ -179,6 +183,8 @@ public record PackResponse(
         part.file().map(FileView::id),
         part.shown() ? part.place().unfit().map(UnprintableReason::displayText) : Optional.empty(),
         nonEmpty(part.place().remarksAndNotes()),
+        Optional.ofNullable(changes.replaces().get(part.key())),
+        Optional.ofNullable(changes.replacedBy().get(part.key())),
         nonEmpty(part.note()),
         passages(part));
   }

@@ -175,9 +175,30 @@ public record FileView(
 
   /** Returns the version that was the newest at an instant, or empty if there was none yet. */
   public Optional<FileView> versionAt(Instant at) {
-    return Stream.concat(Stream.of(this), earlier.stream())
-        .filter(version -> !version.attached().isAfter(at))
-        .findFirst();
+    List<FileView> versions =
+        Stream.concat(Stream.of(this), earlier.stream())
+            .dropWhile(version -> version.attached().isAfter(at))
+            .toList();
+    return versions.stream()
+        .findFirst()
+        .map(version -> version.after(versions.subList(1, versions.size())));
+  }
+
+  private FileView after(List<FileView> versions) {
+    return new FileView(
+        sequence,
+        file,
+        of,
+        agency,
+        name,
+        hash,
+        by,
+        attached,
+        state,
+        unreadable,
+        hidden,
+        versions,
+        origin);
   }
 
   /** Returns the formatted size. */

@@ -8,7 +8,6 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.Ids;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.AgendaLine;
-import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
@@ -16,12 +15,12 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  * Announces the items that joined an agenda after its pack was sent. Each is a part of its own, so
  * that even an item with no paper makes the sent pack out of date.
  */
-record LateItemParts(RequestContext request, MeetingView meeting, Optional<BusinessView> business) {
+record LateItemParts(RequestContext request, MeetingView meeting) {
 
-  List<PackedPart> all() {
+  List<PackedPart> among(List<AgendaLine> lines) {
     List<PackedPart> parts = new ArrayList<>();
     Instant sent = firstSent();
-    for (AgendaLine line : AgendaLine.all(meeting, business)) {
+    for (AgendaLine line : lines) {
       if (!meeting.order().isLate(line.id()) && !wasRaisedAfter(line, sent)) {
         continue;
       }

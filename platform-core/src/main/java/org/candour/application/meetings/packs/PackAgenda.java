@@ -118,7 +118,10 @@ record PackAgenda(PackParts papers, List<Place> places) {
                     originals.stream().map(this::original).collect(Collectors.joining("\n")),
                     index);
             case FILE ->
-                new Entry("Attachment: " + part.title(), difference(places.get(index)), index);
+                new Entry(
+                    "Attachment: " + part.title(),
+                    (replaces(index) + " " + difference(places.get(index))).strip(),
+                    index);
             case RECORD, GENOGRAM, CHRONOLOGY, COMMENT ->
                 new Entry(papers.pageTitle(part), "", index);
             case AGENDA, SUMMARY, REFERRAL, PAPER -> new Entry(part.title(), "", index);
@@ -141,7 +144,12 @@ record PackAgenda(PackParts papers, List<Place> places) {
     return part.title()
         + agency
         + " is not printed. "
-        + UnprintableReason.TRANSCRIBED.displayText();
+        + UnprintableReason.TRANSCRIBED.displayText()
+        + (" " + replaces(index)).stripTrailing();
+  }
+
+  private String replaces(int index) {
+    return papers.content().replaces().getOrDefault(part(index).key(), "");
   }
 
   private static String difference(Place place) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.files.FileView;
@@ -32,6 +33,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
@@ -39,6 +41,8 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  *
  * @param subject the subject id of the case or body
  * @param parts the papers, in the order of the agenda
+ * @param agenda the items that were on the agenda, in the order of the meeting's
+ * @param replaces the sentence that names the earlier paper which a part replaces, by its key
  * @param meanings the version of the policy whose meanings its sentences use
  */
 record PackContent(
@@ -51,6 +55,8 @@ record PackContent(
     List<PackReview> reviews,
     List<PackedPart> passedOn,
     Optional<PackMeeting> meeting,
+    List<AgendaLine> agenda,
+    Map<String, String> replaces,
     int meanings) {
 
   static final String AGENDA = "agenda";
@@ -125,6 +131,8 @@ record PackContent(
                     List.of(only),
                     List.of(),
                     Optional.empty(),
+                    List.of(),
+                    Map.of(),
                     meanings.version()));
   }
 
@@ -144,7 +152,13 @@ record PackContent(
       DeclaredMeanings meanings) {
     Optional<BusinessView> business =
         new BusinessViewBuilder(request).asAt(of.body(), of.meeting(), made);
-    List<AgendaLine> lines = AgendaLine.all(view, business);
+    MeetingStatus then = new MeetingViewLoader(request).statusAt(view, made).orElse(view.status());
+    List<AgendaLine> lines = new ArrayList<>();
+    List<AgendaLine> listedLater = new ArrayList<>();
+    for (AgendaLine line : AgendaLine.all(view, business)) {
+      boolean later = line instanceof AgendaLine.OfCase && then.item(line.id()).isEmpty();
+      (later ? listedLater : lines).add(line);
+    }
     Map<String, PackedPart> parts = new LinkedHashMap<>();
     Consumer<PackedPart> add = part -> parts.putIfAbsent(part.key(), part);
     if (!lines.isEmpty()) {
@@ -156,7 +170,8 @@ record PackContent(
     List<PackReview> reviews = new ArrayList<>();
     List<PackedPart> passedOn = new ArrayList<>();
     Set<String> seen = new HashSet<>();
-    for (AgendaLine line : lines) {
+    // A case that was listed later is still read, to keep its addresses out of the meeting's files.
+    for (AgendaLine line : Stream.concat(lines.stream(), listedLater.stream()).toList()) {
       if (line instanceof AgendaLine.OfBusiness listed) {
         BusinessView.Item item = listed.item();
         passedOn(item).ifPresent(passedOn::add);
@@ -164,13 +179,13 @@ record PackContent(
             .forEach(part -> add.accept(part.under(line.id())));
       } else if (line instanceof AgendaLine.OfCase listed
           && seen.add(PackReview.item(listed.item().caseId(), listed.item().review()))) {
-        Optional<PackReview> review = review(request, view, listed, made, meanings);
+        Optional<PackReview> review = review(request, then, listed, made, meanings);
         review.ifPresent(reviews::add);
         review.ifPresent(found -> found.parts().forEach(add));
       }
     }
-    new LateItemParts(request, view, business)
-        .all()
+    new LateItemParts(request, view)
+        .among(lines)
         .forEach(part -> add.accept(part.usedAs(PackedPart.Use.MENTIONED)));
     files(request, of, made).forEach(add);
     return new PackContent(
@@ -182,19 +197,21 @@ record PackContent(
         List.copyOf(parts.values()),
         reviews,
         passedOn,
-        Optional.of(PackMeeting.of(request, view, business, reviews, made)),
+        Optional.of(PackMeeting.of(request, view, business, then, lines, reviews, made)),
+        List.copyOf(lines),
+        Map.of(),
         meanings.version());
   }
 
   private static Optional<PackReview> review(
       RequestContext request,
-      MeetingView meeting,
+      MeetingStatus meeting,
       AgendaLine.OfCase line,
       Instant made,
       DeclaredMeanings meanings) {
     ItemStanding item = line.item();
     List<String> steps =
-        meeting.status().items().stream()
+        meeting.items().stream()
             .filter(
                 other ->
                     other.caseId().equals(item.caseId()) && other.review().equals(item.review()))
@@ -268,6 +285,20 @@ record PackContent(
                     List.of(),
                     Optional.of(file)))
         .toList();
+  }
+
+  PackContent replacing(Map<String, String> sentences) {
+    return new PackContent(
+        caller, inCase, atMeeting, subject, title, parts, reviews, passedOn, meeting, agenda,
+        sentences, meanings);
+  }
+
+  /** Whether a part belongs to a case that was put on the agenda after the pack was created. */
+  boolean wasListedLater(PackedPart part) {
+    return !part.caseId().isEmpty()
+        && meeting
+            .filter(held -> held.items().stream().noneMatch(item -> item.key().equals(part.item())))
+            .isPresent();
   }
 
   /** Reads the cases now, so that the pack can be printed outside the transaction. */

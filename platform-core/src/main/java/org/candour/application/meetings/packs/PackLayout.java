@@ -25,8 +25,10 @@ import org.candour.proof.ByteString;
  * @param number 1 for a pack that release 1.2.0 or an earlier one laid out
  * @param meanings the version of the policy whose meanings its sentences use
  * @param repaged whether it replaced a layout with an earlier number
+ * @param namesReplaced whether its contents say which papers it replaces, as older packs' do not
  */
-record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean repaged) {
+record PackLayout(
+    int pages, List<Slot> slots, int number, int meanings, boolean repaged, boolean namesReplaced) {
 
   /** Raise this whenever the same papers would fall on other pages. */
   static final int CURRENT = 2;
@@ -36,6 +38,9 @@ record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean
    * the form of a part with no pages.
    */
   private static final String DETAILS = "layout 0 0 - ";
+
+  /** A note on that line. */
+  private static final String NAMES_REPLACED = "names-replaced";
 
   private static final int FIRST_HEIGHT = 3;
 
@@ -78,7 +83,8 @@ record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean
             .toList(),
         CURRENT,
         meanings,
-        repaged);
+        repaged,
+        !repaged);
   }
 
   /** Serialises the layout, one line per part. */
@@ -89,7 +95,8 @@ record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean
         Stream.concat(
                 Stream.of(number, meanings, repaged ? 1 : 0), places().stream().map(Place::height))
             .map(String::valueOf)
-            .collect(Collectors.joining(",", DETAILS, " ")));
+            .collect(
+                Collectors.joining(",", DETAILS, namesReplaced ? "  " + NAMES_REPLACED : " ")));
     return ByteString.utf8(String.join("\n", lines));
   }
 
@@ -117,9 +124,10 @@ record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean
     int pages = Integer.parseInt(lines.get(0));
     List<Slot> slots = lines.stream().skip(1).map(PackLayout::slot).toList();
     if (!lines.get(lines.size() - 1).startsWith(DETAILS)) {
-      return new PackLayout(pages, slots, 1, 0, false);
+      return new PackLayout(pages, slots, 1, 0, false, false);
     }
-    List<Integer> details = slots.get(slots.size() - 1).place().marks();
+    Place last = slots.get(slots.size() - 1).place();
+    List<Integer> details = last.marks();
     return new PackLayout(
         pages,
         IntStream.range(0, slots.size() - 1)
@@ -131,7 +139,8 @@ record PackLayout(int pages, List<Slot> slots, int number, int meanings, boolean
             .toList(),
         details.get(0),
         details.get(1),
-        details.get(2) == 1);
+        details.get(2) == 1,
+        last.notes().contains(NAMES_REPLACED));
   }
 
   private static Slot slot(String line) {

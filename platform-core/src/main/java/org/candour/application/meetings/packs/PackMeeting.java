@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.meetings.MeetingViewLoader;
 import org.candour.application.meetings.business.AgendaLine;
 import org.candour.application.meetings.business.BusinessPassages;
 import org.candour.application.meetings.business.BusinessView;
@@ -83,9 +82,10 @@ record PackMeeting(
       RequestContext request,
       MeetingView view,
       Optional<BusinessView> business,
+      MeetingStatus then,
+      List<AgendaLine> lines,
       List<PackReview> reviews,
       Instant made) {
-    MeetingStatus then = new MeetingViewLoader(request).statusAt(view, made).orElse(view.status());
     Map<String, String> names = request.data().namesAt(made);
     List<Row> arrangements = new ArrayList<>();
     arrangements.add(timeAndPlace(view));
@@ -95,8 +95,8 @@ record PackMeeting(
       arrangements.add(new Row("Chair", true, "", chairs));
     }
     List<Item> items = new ArrayList<>();
-    for (AgendaLine line : AgendaLine.all(view, business)) {
-      if (line instanceof AgendaLine.OfCase listed && then.item(line.id()).isPresent()) {
+    for (AgendaLine line : lines) {
+      if (line instanceof AgendaLine.OfCase listed) {
         items.add(ofCase(listed, reviews).late(view.order().isLate(line.id())));
       } else if (line instanceof AgendaLine.OfBusiness listed) {
         items.add(ofBusiness(listed, business.orElseThrow()).late(view.order().isLate(line.id())));

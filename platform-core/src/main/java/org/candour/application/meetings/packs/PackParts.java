@@ -145,6 +145,7 @@ record PackParts(PackContent content, List<String> keys, Map<String, PackedPart>
     for (int i = 0; i < keys.size(); i++) {
       text.append('\n').append(keys.get(i));
       text.append(at(i).map(part -> "=" + part.variant()).orElse("-"));
+      text.append(content.replaces().getOrDefault(keys.get(i), ""));
       at(i)
           .filter(part -> part.file().isPresent())
           .ifPresent(file -> text.append(sorted(withheldFrom(file))));

@@ -284,7 +284,9 @@ public class PackPdfGenerator {
 
   private static Optional<Found> found(RequestContext request, PackRow pack) {
     String reference = request.caseById(pack.subject()).map(CaseRow::reference).orElse("");
-    return PackContent.of(request, PackTarget.of(pack, reference), pack)
+    PackTarget target = PackTarget.of(pack, reference);
+    return PackContent.of(request, target, pack)
+        .map(new PaperVersions(request, target, pack)::namingReplaced)
         .map(
             content -> {
               content.load();
@@ -308,7 +310,11 @@ public class PackPdfGenerator {
             .map(PackLayout.Slot::key)
             .collect(Collectors.toSet());
     return PackParts.arranged(
-        content, PackPreparer.newParts(content, packs), part -> !passedOn.contains(part.key()));
+        content,
+        PackPreparer.newParts(content, packs).stream()
+            .filter(part -> !content.wasListedLater(part))
+            .toList(),
+        part -> !passedOn.contains(part.key()));
   }
 
   /** Stores the progress and renews the lease, at most twice a second. */

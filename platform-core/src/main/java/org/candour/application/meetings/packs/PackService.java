@@ -365,6 +365,7 @@ public class PackService {
     PackRow row = rows.get(number - 1);
     return PackContent.of(request, target, row)
         .filter(content -> content.inCase().isPresent() || !content.parts().isEmpty())
+        .map(new PaperVersions(request, target, row)::namingReplaced)
         .map(content -> new PackViewBuilder(request, target, content, row, rows.size()));
   }
 

@@ -2,6 +2,7 @@ package org.candour.application.meetings.packs;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.FileView;
@@ -33,9 +34,28 @@ public record PackView(
     PackCover cover,
     int pages,
     List<Part> parts,
-    Optional<Progress> file) {
+    Optional<Progress> file,
+    Changes changes) {
   public PackView {
     parts = List.copyOf(parts);
+  }
+
+  /**
+   * What is said beside the pack, in whole sentences.
+   *
+   * @param takenOff one for each item that is no longer on the agenda
+   * @param replaces the paper of an earlier pack that a part replaces, by the part's key
+   * @param replacedBy the paper of a later pack that replaces a part, by the part's key
+   */
+  public record Changes(
+      List<String> takenOff, Map<String, String> replaces, Map<String, String> replacedBy) {
+    public static final Changes NONE = new Changes(List.of(), Map.of(), Map.of());
+
+    public Changes {
+      takenOff = List.copyOf(takenOff);
+      replaces = Map.copyOf(replaces);
+      replacedBy = Map.copyOf(replacedBy);
+    }
   }
 
   /** The progress of PDF generation. */

@@ -125,7 +125,15 @@ record PackViewBuilder(
             .map(
                 copy ->
                     new Progress(
-                        copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())));
+                        copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())),
+        laid.isPresent() ? changes() : PackView.Changes.NONE);
+  }
+
+  private PackView.Changes changes() {
+    return new PackView.Changes(
+        new ItemsTakenOff(request, all, row).sentences(),
+        all.replaces(),
+        new PaperVersions(request, of, row).replacedBy(all));
   }
 
   /** Until an older pack has its new pages, it is shown with its summaries and its old pages. */

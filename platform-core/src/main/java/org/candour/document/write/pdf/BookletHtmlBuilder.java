@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.document.ControlCharacters;
 import org.candour.document.write.pdf.Booklet.Part;
-import org.candour.document.write.pdf.Booklet.Place;
 
 /**
  * The HTML from which pages are laid out. Attached files get empty pages, on which they are drawn
@@ -130,9 +129,8 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
             + " on its page.</strong></p>";
   }
 
-  /** The cover of a booklet, with the pages of its parts. */
-  String cover(Booklet.Cover cover, Optional<Letterhead> letterhead, List<Place> places) {
-    List<Passage> passages = cover.passages().apply(places);
+  /** The cover of a booklet, with this text. */
+  String cover(Booklet.Cover cover, Optional<Letterhead> letterhead, List<Passage> passages) {
     GeneratedPaper titles =
         new GeneratedPaper(cover.title(), marking, List.of(), title, letterhead, List.of())
             .styled(new ReportStyle(cover.subtitle(), "", Optional.empty()));

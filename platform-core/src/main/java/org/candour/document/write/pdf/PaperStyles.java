@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The style sheet of every paper, with the words in its pages' margins.
@@ -17,6 +20,7 @@ record PaperStyles(String header, String firstHeader, String footer, boolean num
   private static final String SHEET = read("/pdf/papers.css");
   private static final String BOOKLET = read("/pdf/booklet.css");
   private static final String PAGE_NUMBER = "\"Page \" counter(page) \" of \" counter(pages)";
+  private static final Pattern POINTS = Pattern.compile("(\\d+(?:\\.\\d+)?)pt");
 
   /** About the width of a capital letter in the marking, in millimetres. */
   private static final int MARKING_LETTER = 2;
@@ -32,6 +36,25 @@ record PaperStyles(String header, String firstHeader, String footer, boolean num
   /** Returns the styles of some of a booklet's pages, which all have this header. */
   static String ofBooklet(String header, BookletHtmlBuilder markup) {
     return new PaperStyles(header, header, "", false).css(markup) + BOOKLET;
+  }
+
+  /** Returns the same styles with smaller type and spacing, apart from in the pages' margins. */
+  static String reduced(String styles, double scale) {
+    return styles
+        .lines()
+        .map(
+            line ->
+                line.stripLeading().startsWith("@")
+                    ? line
+                    : POINTS
+                        .matcher(line)
+                        .replaceAll(
+                            size ->
+                                String.format(
+                                    Locale.ROOT,
+                                    "%.2fpt",
+                                    Double.parseDouble(size.group(1)) * scale)))
+        .collect(Collectors.joining("\n"));
   }
 
   /** Returns the styles for {@link BookletHtmlBuilder#document(String, String)}. */

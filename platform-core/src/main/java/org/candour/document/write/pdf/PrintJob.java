@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -49,6 +50,9 @@ final class PrintJob {
   private static final long PART_COST = 20_000;
 
   private static final long BYTES_PER_COST = 50;
+
+  /** The sizes of type to try, as shares of the usual, when a text has outgrown its pages. */
+  private static final List<Double> REDUCTIONS = List.of(0.9, 0.8, 0.7);
 
   private final BookletHtmlBuilder markup;
   private final Typeface.Fonts fonts;
@@ -463,10 +467,7 @@ final class PrintJob {
     int coverPages = Math.max(1, booklet.cover().pages());
     for (boolean grew = true; grew; ) {
       List<Place> settled = settled(booklet, places, coverPages);
-      int needed =
-          booklet.cover().pages() > 0
-              ? 0
-              : pagesOf(cover(booklet, booklet.cover().letterhead(), settled));
+      int needed = booklet.cover().pages() > 0 ? 0 : pagesOf(cover(booklet, settled));
       grew = needed > coverPages;
       coverPages = Math.max(coverPages, needed);
       for (int i = 0; i < places.size(); i++) {
@@ -507,28 +508,37 @@ final class PrintJob {
         List.of(part), List.of(((Body.Referring) part.body()).passages().apply(places)));
   }
 
-  private String cover(Booklet booklet, Optional<Letterhead> letterhead, List<Place> places) {
+  private String cover(Booklet booklet, List<Place> places) {
     useHeader("");
-    return markup.cover(booklet.cover(), letterhead, places);
+    Booklet.Cover cover = booklet.cover();
+    return markup.cover(cover, cover.letterhead(), cover.passages().apply(places));
   }
 
   private void printReferring(
       Booklet booklet, int index, List<Place> places, PdfAssembler.Position at) throws IOException {
     Part part = booklet.parts().get(index);
     try (Segment segment =
-            filling(referring(part, places).html(markup), places.get(index).pages(), part.title());
+            fitted(
+                part.header(),
+                places.get(index).pages(),
+                ((Body.Referring) part.body()).passages().apply(places),
+                text -> new PartRun(List.of(part), List.of(text)).html(markup));
         PDDocument pages = segment.paint()) {
       pdf.insert(pages, at);
     }
   }
 
   private void printCover(Booklet booklet, List<Place> places, int coverPages) throws IOException {
-    String body = cover(booklet, booklet.cover().letterhead(), places);
-    if (booklet.cover().pages() > 0 && pagesOf(body) > coverPages) {
-      // a later copy may have a line more than the first, such as the place of a meeting
-      body = cover(booklet, Optional.empty(), places);
-    }
-    try (Segment segment = filling(body, coverPages, "the contents");
+    Booklet.Cover cover = booklet.cover();
+    // a later copy may have a line more than the first, such as the place of a meeting
+    boolean grown = cover.pages() > 0 && pagesOf(cover(booklet, places)) > coverPages;
+    Optional<Letterhead> letterhead = cover.letterhead().filter(any -> !grown);
+    try (Segment segment =
+            fitted(
+                "",
+                coverPages,
+                cover.passages().apply(places),
+                text -> markup.cover(cover, letterhead, text));
         PDDocument pages = segment.paint()) {
       linkContents(pages, places, coverPages);
       if (hasAttachedPages) {
@@ -539,16 +549,44 @@ final class PrintJob {
     }
   }
 
-  /** Lays out some HTML on exactly this many pages. The caller closes the segment. */
-  private Segment filling(String body, int pages, String name) throws PageOverflowException {
-    Segment segment = new Segment(document.apply(body), fonts);
+  /**
+   * Lays out a cover or a part that is printed last on exactly this many pages. It may have grown
+   * since they were counted, so it takes smaller type, and then loses its last passages, rather
+   * than stop the booklet from being printed. The caller closes the segment.
+   */
+  private Segment fitted(
+      String header, int pages, List<Passage> passages, Function<List<Passage>, String> html)
+      throws PageOverflowException {
+    String styles = PaperStyles.ofBooklet(header, markup);
+    String whole = html.apply(passages);
+    Optional<Segment> segment = filling(styles, whole, pages);
+    String smaller = styles;
+    for (int i = 0; segment.isEmpty() && i < REDUCTIONS.size(); i++) {
+      smaller = PaperStyles.reduced(styles, REDUCTIONS.get(i));
+      segment = filling(smaller, whole, pages);
+    }
+    for (int kept = passages.size() - 1; segment.isEmpty() && kept >= 0; kept--) {
+      List<Passage> start = new ArrayList<>(passages.subList(0, kept));
+      start.add(
+          new Passage.Words("The rest does not fit in this copy. Read it in the pack online."));
+      segment = filling(smaller, html.apply(start), pages);
+    }
+    return segment.orElseThrow(() -> new PageOverflowException("a title"));
+  }
+
+  /** Lays out some HTML on exactly this many pages, or returns empty if it needs more. */
+  private Optional<Segment> filling(String styles, String body, int pages) {
+    Segment segment = new Segment(markup.document(styles, body), fonts);
     int used = segment.pageCount();
     if (used == pages) {
-      return segment;
+      return Optional.of(segment);
     }
     segment.close();
-    return new Segment(
-        document.apply(body + BookletHtmlBuilder.blankPages(padding(pages, used, name))), fonts);
+    if (used > pages) {
+      return Optional.empty();
+    }
+    String padded = body + BookletHtmlBuilder.blankPages(pages - used);
+    return Optional.of(new Segment(markup.document(styles, padded), fonts));
   }
 
   /** Points the placeholder links in the contents at the pages of their parts. */

@@ -7,6 +7,7 @@ import static org.candour.engine.meetings.AgendaOrder.Direction.UP;
 import static org.candour.persistence.TestStore.FILES;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,6 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.candour.application.Casework;
 import org.candour.application.CaseworkFixture;
 import org.candour.application.Commands;
@@ -52,6 +57,7 @@ import org.candour.application.messaging.mail.MailOutbox;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -829,5 +835,236 @@ class MeetingAgendaTest {
 
     assertUnchanged(at, sent);
     assertThat(packOf(at, "director")).contains("Alex fell.");
+  }
+
+  /** Lists a case, lets a minute pass, and returns the new item. */
+  private static String list(Fixture at, String reference) {
+    String item =
+        done(at.onMeeting("manager", Commands.listItem(reference))).history().stream()
+            .flatMap(
+                entry ->
+                    entry.event() instanceof AgendaEvent.ItemListed listed
+                        ? Stream.of(listed.item())
+                        : Stream.<String>empty())
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+    at.now = at.now.plusSeconds(60);
+    return item;
+  }
+
+  private static void takeOff(Fixture at, String item) {
+    done(at.onMeeting("manager", new AgendaCommand.RemoveItem(item)));
+    at.now = at.now.plusSeconds(60);
+  }
+
+  private static String printed(Fixture at, int number) throws IOException {
+    PackTarget target = new PackTarget.OfMeeting("panel", at.meeting);
+    at.packs.requestPdf(at.manager, target, number);
+    at.build();
+    assertThat(pack(at, number).file().orElseThrow().failure()).isEmpty();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    at.packs.open(at.manager, target, number).orElseThrow().content().writeTo(out);
+    try (PDDocument pdf = Loader.loadPDF(out.toByteArray())) {
+      assertThat(pdf.getNumberOfPages()).isEqualTo(pack(at, number).pages());
+      return new PDFTextStripper().getText(pdf).replaceAll("[\\s\\u00a0]+", " ");
+    }
+  }
+
+  @Test
+  void gives_a_case_that_is_put_back_its_number_from_the_sent_pack(TestStore db) {
+    Fixture at = new Fixture(db);
+    String other = at.refer("officer", Commands.refer("police", "Sam fell."));
+    list(at, other);
+    PackView sent = sent(at);
+
+    String item = at.caseItem;
+    for (int time = 0; time < 2; time++) {
+      takeOff(at, item);
+      assertThat(at.agenda("manager")).containsExactly("2 Case");
+      item = list(at, at.reference);
+      assertThat(at.agenda("manager")).containsExactly("1 Case", "2 Case");
+      assertUnchanged(at, sent);
+    }
+    assertThat(at.lateTasks("manager")).isZero();
+    assertThat(at.move(item, DOWN)).isInstanceOf(Outcome.Refused.class);
+
+    String third = at.refer("officer", Commands.refer("police", "Jo fell."));
+    list(at, third);
+    assertThat(at.agenda("manager")).containsExactly("1 Case", "2 Case", "2a Case");
+    at.sendAndBuild();
+    assertUnchanged(at, sent);
+    assertThat(pack(at, 2).cover().toString())
+        .contains("Item 1. ", "Item 2a. ", third)
+        .contains(third + ": What happens next\nAdded after the pack was sent")
+        .doesNotContain(at.reference + ": What happens next\nAdded after");
+  }
+
+  @Test
+  void numbers_a_case_that_was_put_back_between_creating_and_sending_its_pack(TestStore db) {
+    Fixture at = new Fixture(db);
+    done(at.packs.make(at.manager, new PackTarget.OfMeeting("panel", at.meeting)));
+    at.build();
+    at.now = at.now.plusSeconds(60);
+    takeOff(at, at.caseItem);
+    list(at, at.reference);
+
+    assertThat(sent(at).cover().toString())
+        .containsOnlyOnce("Item 1. ")
+        .doesNotContain("Item 1a", "Added after");
+    assertThat(at.agenda("manager")).containsExactly("1 Case");
+  }
+
+  @Test
+  void leaves_a_case_that_is_listed_while_its_pack_is_built_for_the_late_papers(TestStore db) {
+    Fixture at = new Fixture(db);
+    String other = at.refer("officer", Commands.refer("police", "Sam fell."));
+    at.send(at.manager);
+    at.now = at.now.plusSeconds(60);
+    list(at, other);
+    at.build();
+
+    assertThat(packOf(at, "manager")).contains("Alex fell.").doesNotContain("Sam fell.", other);
+    assertThat(at.lateTasks("manager")).isOne();
+  }
+
+  @Test
+  void says_beside_its_sent_pack_which_items_have_been_taken_off(TestStore db) throws IOException {
+    Fixture at = new Fixture(db);
+    at.add("Welcome");
+    String budget = at.add("Budget");
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
+    assertThat(sent(at).toString()).doesNotContain("taken off");
+
+    remove(at, budget);
+    takeOff(at, at.caseItem);
+
+    String business = "Item 2 (Budget) has been taken off the agenda since this pack was sent.";
+    assertThat(pack(at, 1).toString())
+        .contains(business, "Item 3 (Case " + at.reference)
+        .doesNotContain("Item 1 (");
+    assertThat(
+            at.packs
+                .view(at.panel.user("nurse"), new PackTarget.OfMeeting("panel", at.meeting), 1)
+                .toString())
+        .contains(business)
+        .doesNotContain("Item 3 (", at.reference);
+    assertThat(printed(at, 1)).contains("Budget").doesNotContain("taken off");
+    list(at, at.reference);
+    assertThat(pack(at, 1).toString()).contains(business).doesNotContain("Item 3 (");
+  }
+
+  @Test
+  void prints_its_sent_pack_after_its_agenda_changes_and_it_moves(TestStore db) throws IOException {
+    Fixture at = new Fixture(db);
+    String budget = at.add("Budget");
+    sent(at);
+
+    long removal = remove(at, budget);
+    at.add("Training");
+    at.onBusiness(new BusinessCommand.WithdrawBusinessEntry(removal));
+    String item = at.caseItem;
+    for (int time = 0; time < 8; time++) {
+      takeOff(at, item);
+      item = list(at, at.reference);
+    }
+    String other = at.refer("officer", Commands.refer("police", "Sam fell."));
+    list(at, other);
+    for (int hours : List.of(2, 5)) {
+      done(
+          at.onMeeting(
+              "manager",
+              new ScheduleCommand.ChangeMeeting(
+                  new AtInstant(PanelFixture.TEN.plus(Duration.ofHours(hours))),
+                  MeetingMode.IN_ROOM,
+                  "",
+                  "Room 2",
+                  Optional.empty())));
+    }
+
+    assertThat(printed(at, 1))
+        .contains("3pm", "Room 2", "Budget", "Alex fell.")
+        .doesNotContain("Training", "Added after", other);
+  }
+
+  @Test
+  void says_which_paper_a_new_version_replaces_in_both_packs(TestStore db) throws IOException {
+    Fixture at = new Fixture(db);
+    AttachmentService files = new AttachmentService(db.store(), at.cache, () -> at.now, FILES);
+    AttachmentTarget target = new AttachmentTarget.AtMeeting("panel", at.meeting);
+    long version = attach(at, Optional.empty(), "First.txt");
+    PackView sent = sent(at);
+    for (String name : List.of("Unsent.txt", "Second.txt")) {
+      version =
+          done(files.attach(
+                  at.manager, target, text(name, Optional.of(version)), CommandOptions.now()))
+              .sequence();
+    }
+    attach(at, Optional.empty(), "Other.txt");
+    sent(at);
+
+    String replaces =
+        "It replaces First.txt, on page " + pageOf(sent, "First.txt") + " of the first pack.";
+    String second =
+        "Second.txt, on page " + pageOf(pack(at, 2), "Second.txt") + " of Late papers 1.";
+    assertThat(printed(at, 2)).containsOnlyOnce("It replaces").contains("Second.txt " + replaces);
+    assertThat(pack(at, 1).toString()).containsOnlyOnce("has been replaced by " + second);
+    assertUnchanged(at, sent);
+
+    done(
+        files.attach(
+            at.manager, target, text("Third.txt", Optional.of(version)), CommandOptions.now()));
+    sent(at);
+    assertThat(pack(at, 2).cover().toString()).contains(replaces).doesNotContain("Third.txt");
+    assertThat(pack(at, 3).cover().toString()).contains("It replaces " + second);
+    assertThat(pack(at, 1).toString()).contains("has been replaced by Third.txt");
+  }
+
+  @Test
+  void names_a_replaced_paper_of_a_case_only_in_new_packs_and_to_its_readers(TestStore db)
+      throws IOException {
+    Fixture at = new Fixture(db);
+    AttachmentService files = new AttachmentService(db.store(), at.cache, () -> at.now, FILES);
+    AttachmentTarget inCase =
+        new AttachmentTarget.InCase(
+            at.reference, Optional.empty(), Optional.empty(), Optional.empty());
+    at.add("Welcome");
+    Optional<Long> version = Optional.empty();
+    for (String name : List.of("First.txt", "Second.txt")) {
+      version =
+          Optional.of(
+              done(files.attach(at.manager, inCase, text(name, version), CommandOptions.now()))
+                  .sequence());
+      sent(at);
+    }
+    at.changeAccess("manager", at.reference, Commands.conflict("nurse", "An aunt."));
+    PackTarget target = new PackTarget.OfMeeting("panel", at.meeting);
+
+    assertThat(pack(at, 2).cover().toString()).contains("It replaces First.txt");
+    for (int number : List.of(1, 2)) {
+      assertThat(at.packs.view(at.panel.user("nurse"), target, number).orElseThrow().toString())
+          .doesNotContain("First.txt", "Second.txt");
+    }
+
+    db.run(
+        tx -> {
+          PackRepository packs = tx.repository(PackRepository.class);
+          PackRow late = packs.of(db.here(), Ids.ofBody("panel"), target.about()).get(1);
+          PackLayout laid = PackLayout.read(late.layout().orElseThrow());
+          PackLayout released =
+              new PackLayout(
+                  laid.pages(), laid.slots(), laid.number(), laid.meanings(), false, false);
+          assertThat(packs.saveLayout(db.here(), late, released.serialise())).isTrue();
+        });
+    assertThat(pack(at, 2).cover().toString()).contains("Second.txt").doesNotContain("First.txt");
+    assertThat(pack(at, 1).toString()).contains("has been replaced by Second.txt");
+  }
+
+  private static int pageOf(PackView pack, String title) {
+    return pack.parts().stream()
+        .filter(part -> part.title().equals(title))
+        .findFirst()
+        .orElseThrow()
+        .place()
+        .first();
   }
 }

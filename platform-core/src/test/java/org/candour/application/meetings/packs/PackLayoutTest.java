@@ -22,7 +22,8 @@ class PackLayoutTest {
             Set.of(),
             List.of(VisibleText.CONCEALED, VisibleText.SYMBOL));
     PackLayout layout =
-        new PackLayout(2, List.of(new PackLayout.Slot("file/1", place.withHeight(40))), 2, 8, true);
+        new PackLayout(
+            2, List.of(new PackLayout.Slot("file/1", place.withHeight(40))), 2, 8, true, true);
 
     assertThat(PackLayout.read(layout.serialise())).isEqualTo(layout);
   }
@@ -30,7 +31,8 @@ class PackLayoutTest {
   @Test
   void adds_only_a_line_that_release_1_2_0_reads_as_a_paper_without_pages() {
     Booklet.Place place = new Booklet.Place(2, 1, List.of(2), Optional.empty()).withHeight(40);
-    PackLayout layout = new PackLayout(2, List.of(new PackLayout.Slot("c/1", place)), 2, 8, false);
+    PackLayout layout =
+        new PackLayout(2, List.of(new PackLayout.Slot("c/1", place)), 2, 8, false, false);
 
     assertThat(layout.serialise().utf8()).isEqualTo("2\nc/1 2 1 - 2 \nlayout 0 0 - 2,8,0,40 ");
   }

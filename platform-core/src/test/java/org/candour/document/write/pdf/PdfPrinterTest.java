@@ -143,6 +143,43 @@ class PdfPrinterTest {
     assertFalse(other.page(3).contains("school"));
   }
 
+  /** Prints a cover and a summary that each have one page kept for this many lines. */
+  private static Made withFrontLines(int lines) throws IOException {
+    List<Passage> text =
+        IntStream.rangeClosed(1, lines)
+            .<Passage>mapToObj(line -> new Passage.Words("Line " + line + "."))
+            .toList();
+    return print(
+        new Booklet(
+            "Pack",
+            "OFFICIAL",
+            "Page",
+            new Booklet.Cover(Optional.empty(), "Panel", "", places -> text, 1),
+            List.of(
+                new Part("", "Summary", "", new Body.Referring(places -> text), 1),
+                written("Last", 1, ANSWER))));
+  }
+
+  @Test
+  void a_cover_or_summary_that_has_grown_keeps_its_pages_in_smaller_type() throws IOException {
+    Made made = withFrontLines(42);
+    assertEquals(3, made.pages());
+    for (int page : List.of(1, 2)) {
+      assertTrue(made.page(page).contains("Line 42."), made.page(page));
+      assertFalse(made.page(page).contains("does not fit"));
+    }
+  }
+
+  @Test
+  void a_cover_or_summary_that_cannot_fit_says_where_to_read_the_rest() throws IOException {
+    Made made = withFrontLines(54);
+    assertEquals(3, made.pages());
+    for (int page : List.of(1, 2)) {
+      assertTrue(made.page(page).contains("Line 40."), made.page(page));
+      assertTrue(made.page(page).contains("The rest does not fit"), made.page(page));
+    }
+  }
+
   @Test
   void a_part_that_overflows_its_reserved_pages_is_not_printed() {
     String text = "It was told to the school. ".repeat(400);

@@ -34,6 +34,7 @@ import org.candour.web.common.sections.PassageView;
  * @param progressOnly whether this is the progress page, which leaves out the parts
  * @param unsent whether the user has yet to send it to the members
  * @param declarations links to the declarations without which some papers are not shown
+ * @param takenOff a sentence for each item that is no longer on the agenda
  */
 public record PackPage(
     String title,
@@ -47,6 +48,7 @@ public record PackPage(
     boolean progressOnly,
     boolean unsent,
     List<Link> declarations,
+    List<String> takenOff,
     List<PassageView> cover,
     List<Section> sections) {
 
@@ -77,6 +79,7 @@ public record PackPage(
    * @param href the download URL if it is an attached file; otherwise empty
    * @param unfit why an attached file is left out of the pack; empty if it is included
    * @param remarks how the printed pages of an attached file differ from it
+   * @param replacedBy names the version in a later pack; empty if there is none
    * @param notable whether the user can keep a private note on it
    */
   public record Section(
@@ -91,6 +94,7 @@ public record PackPage(
       String href,
       String unfit,
       String remarks,
+      String replacedBy,
       boolean notable,
       String note,
       List<Block> blocks) {}
@@ -107,7 +111,8 @@ public record PackPage(
       Part part = parts.get(index);
       if (hasSection(part)) {
         String anchor = cases.add(part.caseReference()) ? anchor(part.caseReference()) : "";
-        sections.add(section(index + 1, part, anchor, number, layout));
+        String replacedBy = view.changes().replacedBy().getOrDefault(part.key(), "");
+        sections.add(section(index + 1, part, anchor, number, replacedBy, layout));
       }
     }
     return new PackPage(
@@ -123,6 +128,7 @@ public record PackPage(
         unsent,
         DeclarationLinks.forCases(
             view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
+        view.changes().takenOff(),
         PassageView.of(view.cover().passages()),
         sections);
   }
@@ -168,7 +174,7 @@ public record PackPage(
   }
 
   private static Section section(
-      int at, Part part, String anchor, String number, PackPageLayout layout) {
+      int at, Part part, String anchor, String number, String replacedBy, PackPageLayout layout) {
     return new Section(
         at,
         part.key(),
@@ -181,6 +187,7 @@ public record PackPage(
         part.file().map(file -> href(part, file, layout)).orElse(""),
         part.place().unfit().map(UnprintableReason::displayText).orElse(""),
         part.place().remarksAndNotes(),
+        replacedBy,
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
         blocks(part, number));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
@@ -33,6 +34,11 @@ class PackPageTest {
   private static final PackTarget OF = new PackTarget.OfReview(CASE.reference(), "review-1");
 
   private static String page(int pages, Optional<Progress> file, Part... parts) {
+    return page(pages, file, PackView.Changes.NONE, parts);
+  }
+
+  private static String page(
+      int pages, Optional<Progress> file, PackView.Changes changes, Part... parts) {
     PackCover cover =
         new PackCover(
             "Pack for <b>",
@@ -62,7 +68,8 @@ class PackPageTest {
             cover,
             pages,
             List.of(parts),
-            file);
+            file,
+            changes);
     PackPageLayout layout =
         PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
     return TestPageRenderer.page(
@@ -82,6 +89,26 @@ class PackPageTest {
         List.of(passages),
         Optional.empty(),
         shown ? "Ask <i> why." : "");
+  }
+
+  @Test
+  void says_what_has_been_taken_off_or_replaced() {
+    PackView.Changes changes =
+        new PackView.Changes(
+            List.of("Item 2 (<s>) has been taken off."),
+            Map.of(),
+            Map.of("c1/3", "It has been replaced by <s>.txt."));
+
+    String page =
+        page(
+            3, Optional.empty(), changes, part(new Place(3, 1, List.of(), Optional.empty()), true));
+
+    assertThat(page)
+        .containsSubsequence(
+            "Item 2 (&lt;s&gt;) has been taken off.",
+            "Robin",
+            "id=\"part-1\"",
+            "replaced by &lt;s&gt;.txt");
   }
 
   @Test
