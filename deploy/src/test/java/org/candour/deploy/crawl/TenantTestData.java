@@ -466,8 +466,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("askedBy", "The police");
     all.put("position", "A few words.");
     all.put("duplicate", file.path("reference").asText());
-    for (String where : List.of("getReviewReportComments", "/report/comments")) {
-      all.put(where + ":version", ""); // the latest copy, if any
+    for (String where : List.of("getReviewReport", "/report/comments", "/report/download")) {
+      all.put(where + ":version", ""); // the latest
     }
     all.put("drawSample:to", TestClock.today().toString());
     all.put("size", "1");

@@ -364,7 +364,7 @@ class LateListTest {
         .map(LateItem::standing)
         .containsExactly(Standing.CHALLENGED);
     assertThat(boardPaper(MEMBER))
-        .contains("Answer the scrutineer’s challenge")
+        .contains("has yet to answer the scrutineer’s challenge")
         .doesNotContain("Why no review");
   }
 

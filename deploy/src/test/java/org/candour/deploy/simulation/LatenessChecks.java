@@ -338,7 +338,7 @@ final class LatenessChecks {
   private static boolean isAbout(Passage.Labelled.Row row, LateItem item) {
     Passage.RunIn sentence = (Passage.RunIn) row.passages().get(0);
     if (item.kind() == LateItem.Kind.ACTION) {
-      return sentence.before().strip().equals(item.lead().owner());
+      return sentence.before().strip().equals(item.lead().owner() + ":");
     }
     return sentence.bold().contains(item.lead().name())
         || row.note().equals("Was due " + IN_PAPER.format(item.lead().first().orElseThrow()));

@@ -267,7 +267,13 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     if (!repeated.isEmpty()) {
       return "Goes back to " + Sentence.and(repeated);
     }
-    return step.effect(outcome).closes() ? "Ends the review" : "";
+    return step.effect(outcome).closes() ? "Ends the review" + exception(outcome) : "";
+  }
+
+  /** Returns the clause that says when an outcome does not end the review after all, if any. */
+  public String exception(String outcome) {
+    List<String> steps = step.effect(outcome).unlessDone().stream().map(this::quoted).toList();
+    return steps.isEmpty() ? "" : ", unless " + Sentence.or(steps) + " has been done";
   }
 
   private String link(After link) {

@@ -216,9 +216,10 @@ public final class DiagramFactory {
 
   /** Says what happens once the steps in an outcome's lane are done. */
   private String ending(Step gate, String outcome, Lane lane) {
-    String effect = new StepSummary(framework, review, gate).effect(outcome);
+    StepSummary summary = new StepSummary(framework, review, gate);
+    String effect = summary.effect(outcome);
     if (!effect.isEmpty()) {
-      return gate.effect(outcome).closes() ? ENDS : effect;
+      return gate.effect(outcome).closes() ? ENDS + summary.exception(outcome) : effect;
     }
     List<Step> own = lane.steps().toList();
     Lane main = PathwayLayout.of(review).main();

@@ -258,7 +258,7 @@ class RequestPagesTest {
                 "returns/ask.vm", AgencyRequestPage.of(view, form, List.of(), true, List.of())))
         .contains(
             LondonTime.format(policy) + "</strong> has passed",
-            "only for the agencies that you are asking now. For example")
+            "only for the agencies that you are asking now.")
         .doesNotContain("Returns are due on");
     assertThat(form.dueDate().error(another)).isPresent();
 

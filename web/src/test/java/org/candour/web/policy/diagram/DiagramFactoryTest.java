@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DiagramFactoryTest {
   @Test
-  void a_decision_beside_the_main_one_does_not_end_the_review() {
+  void a_decision_beside_the_main_one_ends_the_review_only_where_an_outcome_says_so() {
     Framework framework = BundledFrameworks.framework(new PartnershipId("mk-together"));
     ReviewType review = framework.pathway("adult-rapid-review").orElseThrow();
     DiagramFactory diagrams =
@@ -18,6 +18,7 @@ class DiagramFactoryTest {
 
     assertThat(diagrams.decision("threshold-dispute").orElseThrow().toString())
         .contains("The review goes on")
-        .doesNotContain("This review ends");
+        .containsOnlyOnce("This review ends")
+        .contains("This review ends, unless “");
   }
 }
