@@ -218,6 +218,7 @@ class JointAuditTest {
   }
 
   @Test
+  @Tag("long")
   void reads_no_more_rows_as_the_history_grows() {
     String id = drawAll(2).id();
     long before = rowsToView(id);

@@ -14,6 +14,7 @@ import org.candour.document.read.text.DocumentText;
 import org.candour.document.read.text.DocumentText.Block;
 import org.candour.document.read.text.Remarks;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,6 +175,7 @@ class WordComparisonTest {
   }
 
   @Test
+  @Tag("long")
   void finds_one_word_in_200_pages_and_stops_listing_when_everything_differs() {
     List<String> pages = longReport(1);
     OriginalWords original =
