@@ -11,6 +11,7 @@ changes: >-
   Ninth version.
   A referral can give an NHS number.
   The report to the national Panel prints short labels in place of questions.
+  Every chronology has an optional time.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -459,7 +460,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: return
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         limits:
           - rule: DU-H-03
             says: Agencies return the template within 5 working days.
@@ -709,7 +710,7 @@ reviews:
             hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
             takes: chronology
             for: review
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: business-manager
       method-agreed:

@@ -7,6 +7,7 @@ in force from: 2020-03-09
 changes: >-
   Ninth version.
   A referral can give an NHS number. Agencies are told the lawful basis of a new request.
+  Every chronology has an optional time.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -409,7 +410,7 @@ reviews:
             hint: Add only the significant contacts. They are merged with those of the other agencies. A full chronology is not needed.
             takes: chronology
             for: summary
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
           died:
             for: death-forms
             must be: yes
@@ -764,7 +765,7 @@ reviews:
             hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
             takes: chronology
             for: review
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: partnership-manager
       childs-account:
@@ -1299,7 +1300,7 @@ reviews:
             hint: Add an entry for each contact or event that your agency has not already sent. Entries are merged with those of the other agencies.
             takes: chronology
             for: review
-            columns: { day: Date, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, meaning: Response or outcome, comment: Agency's comment, subject-seen: "Was the child seen?" }
         set by case: The date is given in the request.
         day set by: partnership-manager
       childs-account:

@@ -10,6 +10,7 @@ changes: >-
   Ninth version.
   A referral can give an NHS number.
   The report to the national Panel prints short labels in place of questions.
+  Every chronology has an optional time.
   Most of the steps and questions that nobody was asked any more are removed, so an integration can no longer send them. Earlier answers stay in the case history.
   A rule that only those steps and questions enforced is now a reminder.
 
@@ -882,7 +883,7 @@ reviews:
             for: chronology
             rule: ST-L-02
             takes: chronology
-            columns: { day: Date, event: What happened, source: Where it is recorded, meaning: Response or outcome, subject-seen: "Was the child seen?" }
+            columns: { day: Date, time: Time, event: What happened, source: Where it is recorded, meaning: Response or outcome, subject-seen: "Was the child seen?" }
         limits:
           - rule: ST-H-03
             says: The deadline for chronologies is set when the review dates are circulated.

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.mutation.RuleRegister;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -102,6 +104,22 @@ class BundledFrameworkContentTest {
               assertThat(step.labels().task()).as(step.id()).isPresent();
               assertThat(step.labels().done()).as(step.id()).isPresent();
             });
+  }
+
+  @Test
+  void has_an_optional_time_in_every_chronology_as_do_the_templates() {
+    assertThat(
+            Stream.concat(
+                    BundledFrameworks.all().values().stream(),
+                    TemplateCatalogue.all().stream().map(template -> template.framework()))
+                .flatMap(framework -> framework.pathways().stream())
+                .flatMap(review -> review.questions())
+                .filter(question -> question.kind() == FieldKind.CHRONOLOGY))
+        .isNotEmpty()
+        .allSatisfy(
+            chronology ->
+                assertThat(chronology.parts())
+                    .anyMatch(part -> part.field().id().equals(Chronology.TIME) && !part.needed()));
   }
 
   private static Set<String> inventory() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.TimeOfDayParser;
@@ -39,6 +40,17 @@ public final class Chronology {
 
   /** An optional yes or no column: whether the agency regards the event as key. */
   public static final String KEY_EVENT = "key-event";
+
+  /**
+   * The start of a text that can only be a time: 21:30, as an upload writes it, 9am or 2130 hrs.
+   */
+  private static final Pattern STARTS_WITH_CLOCK =
+      Pattern.compile(
+          "\\d{2}:\\d{2}\\b|\\d{1,2}(?:[:.]\\d{2})? ?[ap]\\.?m\\b|\\d{4} ?hrs[:,]",
+          Pattern.CASE_INSENSITIVE);
+
+  /** How much of an event's text can be about its time. */
+  private static final int LONGEST_CLOCK = 40;
 
   private Chronology() {}
 
@@ -148,9 +160,19 @@ public final class Chronology {
     return Optional.ofNullable(entry.get(DAY)).flatMap(Value::knownDay).map(day -> day.first());
   }
 
-  /** Returns the entry's time of day if its time column starts with one, such as 2.30 pm. */
+  /**
+   * Returns the entry's time of day if its time column starts with one, such as 2.30 pm. If it has
+   * no such column, the event's text can start with a time on the clock.
+   */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
-    return TimeOfDayParser.leading(timeText(entry));
+    if (entry.containsKey(TIME)) {
+      return TimeOfDayParser.leading(timeText(entry));
+    }
+    return Optional.ofNullable(entry.get(EVENT))
+        .map(Value::displayText)
+        .filter(text -> STARTS_WITH_CLOCK.matcher(text).lookingAt())
+        .map(text -> text.substring(0, Math.min(text.length(), LONGEST_CLOCK)))
+        .flatMap(TimeOfDayParser::leading);
   }
 
   /** Returns the time column as it was written, or an empty string. */

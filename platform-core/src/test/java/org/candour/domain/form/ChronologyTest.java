@@ -70,4 +70,47 @@ class ChronologyTest {
         .extracting(row -> row.get(Chronology.TIME).displayText())
         .containsExactly("evening", "midnight", "0800", "9:15am", "11:00", "2.30 pm", "11:45pm");
   }
+
+  private static Map<String, Value> saying(String event) {
+    return Map.of(Chronology.EVENT, new Value.Text(event));
+  }
+
+  @Test
+  void sorts_events_without_a_time_by_the_clock_time_that_starts_their_text() {
+    List<String> inOrder =
+        List.of(
+            "A visit at 23:00",
+            "07:05: Call from a neighbour. " + "More. ".repeat(50),
+            "9.15am Late to school",
+            "14:30, to 15:00: Call from school",
+            "1600 hrs: Interview",
+            "21:30: Welfare check");
+
+    assertThat(
+            Chronology.sorted(Stream.of(5, 1, 4, 3, 0, 2).map(i -> saying(inOrder.get(i))).toList())
+                .rows())
+        .extracting(row -> row.get(Chronology.EVENT).displayText())
+        .isEqualTo(inOrder);
+  }
+
+  @Test
+  void takes_no_other_number_in_the_text_for_a_time_and_prefers_the_time_column() {
+    assertThat(
+            List.of(
+                "2.30 paid for lunch",
+                "1:1 session",
+                "2019: moved",
+                "10 amber alerts",
+                "12, then 13",
+                "50:50 care",
+                "1000 hours of care",
+                "Midnight feast"))
+        .allSatisfy(text -> assertThat(Chronology.time(saying(text))).as(text).isEmpty());
+    assertThat(
+            Chronology.time(
+                Map.of(
+                    Chronology.TIME, new Value.Text("evening"),
+                    Chronology.EVENT, new Value.Text("07:05: the call was reviewed"))))
+        .isEmpty();
+  }
 }
