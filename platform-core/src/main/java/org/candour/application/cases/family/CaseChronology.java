@@ -62,7 +62,7 @@ public record CaseChronology(
 
   /** Merges the current returns of all the case's reviews. */
   public static CaseChronology of(CaseView view) {
-    Map<String, List<ChronologyEvent>> byAgency = new LinkedHashMap<>();
+    List<ChronologyEvent> asSent = new ArrayList<>();
     boolean complete =
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
     RestrictedContent restricted = RestrictedContent.in(view.history());
@@ -70,8 +70,6 @@ public record CaseChronology(
     for (KnownEntry known : Journal.of(view.history()).known()) {
       if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
         complete &= !(view.redacted().contains(known.sequence()) && asksForChronology(view, done));
-        List<ChronologyEvent> earlier =
-            byAgency.computeIfAbsent(done.agency().orElse(""), agency -> new ArrayList<>());
 
         view.formatter().fields(known.entry()).stream()
             .flatMap(
@@ -82,7 +80,7 @@ public record CaseChronology(
                         field,
                         restricted.covers(known.sequence(), field.id()),
                         repeats))
-            .forEach(earlier::add);
+            .forEach(asSent::add);
       }
     }
     return of(
@@ -92,7 +90,7 @@ public record CaseChronology(
             .flatMap(review -> review.type().questions())
             .anyMatch(CaseChronology::isChronology),
         complete,
-        byAgency.values().stream().flatMap(List::stream).toList());
+        asSent);
   }
 
   private static boolean asksForChronology(CaseView view, ProgressEvent.StepDone done) {

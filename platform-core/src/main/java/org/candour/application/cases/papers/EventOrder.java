@@ -11,6 +11,7 @@ import org.candour.domain.form.Chronology;
 
 /** The order of a day's events in a paper. A signed report or a sent pack keeps the one it had. */
 public enum EventOrder {
+  /** Events at the same time are in the order in which they were sent. */
   BY_TIME(Chronology.IN_ORDER),
   /** The order of release 1.3.0 and earlier, which read only leading figures such as 14:35. */
   BY_LEADING_FIGURES(

@@ -2,6 +2,7 @@ package org.candour.application.reviews.reports;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -282,9 +283,7 @@ public final class ReviewRecord {
 
   /** Returns the events that agencies marked as key in their chronologies, in date order. */
   List<ChronologyEvent> keyEvents(ReportTemplate template) {
-    return answers
-        .quotable(template)
-        .filter(answer -> answer.field().kind() == FieldKind.CHRONOLOGY)
+    return chronologies(template)
         .flatMap(ReviewRecord::events)
         .filter(ChronologyEvent::isKey)
         .sorted(eventOrder.comparator())
@@ -296,11 +295,7 @@ public final class ReviewRecord {
    */
   Map<String, ChronologyEvent> events(ReportTemplate template) {
     List<Map.Entry<String, ChronologyEvent>> found = new ArrayList<>();
-    for (ReviewAnswer answer :
-        answers
-            .quotable(template)
-            .filter(given -> given.field().kind() == FieldKind.CHRONOLOGY)
-            .toList()) {
+    for (ReviewAnswer answer : chronologies(template).toList()) {
       List<ChronologyEvent> rows = events(answer).toList();
       for (int row = 0; row < rows.size(); row++) {
         found.add(
@@ -311,6 +306,18 @@ public final class ReviewRecord {
     Map<String, ChronologyEvent> byId = new LinkedHashMap<>();
     found.forEach(event -> byId.put(event.getKey(), event.getValue()));
     return byId;
+  }
+
+  /**
+   * Returns them in the order in which they were sent, which settles ties as it does in the case
+   * and its packs. An earlier layout takes the agencies by name.
+   */
+  private Stream<ReviewAnswer> chronologies(ReportTemplate template) {
+    Stream<ReviewAnswer> all =
+        answers.quotable(template).filter(answer -> answer.field().kind() == FieldKind.CHRONOLOGY);
+    return eventOrder == EventOrder.BY_TIME
+        ? all.sorted(Comparator.comparingLong(ReviewAnswer::sequence))
+        : all;
   }
 
   private static Stream<ChronologyEvent> events(ReviewAnswer chronology) {

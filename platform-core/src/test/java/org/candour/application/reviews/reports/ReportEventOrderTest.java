@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
+import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.ReportCommand;
@@ -77,5 +78,43 @@ class ReportEventOrderTest {
     String signed = at.paper("manager").toString();
     assertThat(signed).contains(MORNING, AFTERNOON);
     assertThat(signed.indexOf(AFTERNOON)).isLessThan(signed.indexOf(MORNING));
+  }
+
+  @Test
+  void follows_the_chronology_tab_if_two_agencies_give_the_same_time(TestStore db) {
+    ReviewType type =
+        PathwayFixtures.withChronologyColumns(
+            Map.of(Chronology.TIME, "Time", Chronology.KEY_EVENT, "Key event"));
+    ReportFixture at =
+        new ReportFixture(
+            DecidedCase.on(db), ReportFixture.policy(type, List.of("summary", "events")));
+    at.onCase("manager", Commands.nameAgencies("council", "icb"));
+    for (String agency : List.of("icb", "council")) {
+      done(
+          at.casework()
+              .cases()
+              .execute(
+                  at.user("manager"),
+                  at.decided().reference(),
+                  new ProgressCommand.DoStep(
+                      REVIEW,
+                      "returns",
+                      Optional.of(agency),
+                      Optional.of("return"),
+                      Map.of("events", new Value.Rows(List.of(event("9am", "By " + agency))))),
+                  CommandOptions.now().reportedAt(new AtInstant(at.decided().at().now()))));
+    }
+
+    assertThat(CaseChronology.of(at.caseView()).events())
+        .extracting(event -> event.text(Chronology.EVENT))
+        .containsExactly("By icb", "By council");
+    String draft = at.paper("manager").toString();
+    assertThat(draft.indexOf("By icb")).isPositive().isLessThan(draft.indexOf("By council"));
+
+    done(at.save("manager", "analysis", "Nothing was shared.", 0));
+    at.check("manager");
+    at.submitInLayout(5);
+    String earlier = at.paper("manager").toString();
+    assertThat(earlier.indexOf("By council")).isPositive().isLessThan(earlier.indexOf("By icb"));
   }
 }
