@@ -1013,7 +1013,7 @@ components:
     SetJoiningLink:
       description: |
         Sets the online joining link, which is sent to the calendars of all expected attendees. Omit `link` to remove
-        it.
+        it. Only the business unit or the chair can do this, except that whoever booked the meeting can give its first details.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object
@@ -1024,7 +1024,7 @@ components:
     SetMeetingDetails:
       description: |
         Replaces the venue, length and joining link, and updates the calendars of all expected attendees. A field that
-        is omitted is removed.
+        is omitted is removed. Only the business unit or the chair can do this, except that whoever booked the meeting can give its first details.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -117,6 +118,72 @@ class MeetingRsvpTest {
         .by(PeopleFixtures.MANAGER)
         .records(link(new Value.Text("https://video.example.org/j/1?p=2")));
     ahead.by(PeopleFixtures.MANAGER).records(link(new Value.NotKnown()));
+  }
+
+  @Test
+  void and_cannot_change_where_it_is_held_unless_they_chair_it() {
+    JournalEvent link = link(new Value.Text("https://video.example.org/j/2"));
+    for (JournalEvent change :
+        List.of(link, new MeetingEvent.MeetingModeChanged("m1", MeetingMode.REMOTE))) {
+      assertEquals(
+          "Only the business unit or the chair can change a meeting’s details.",
+          ahead.by(PeopleFixtures.NURSE).isRefused(change).get(0).message());
+      ahead
+          .on("Wed 11 Mar 2026 13:00")
+          .with(PeopleFixtures.NURSE)
+          .by(PeopleFixtures.MANAGER)
+          .records(MeetingScenario.takesTheChair(PeopleFixtures.NURSE))
+          .by(PeopleFixtures.NURSE)
+          .records(change);
+    }
+  }
+
+  @Test
+  void though_a_member_who_books_a_meeting_gives_its_first_details() {
+    JournalEvent link = link(new Value.Text("https://video.example.org/j/2"));
+    MeetingScenario booked =
+        MeetingScenario.of("panel")
+            .by(PeopleFixtures.NURSE)
+            .records(called("m1", "Wed 11 Mar 2026 14:00"))
+            .by(PeopleFixtures.MANAGER)
+            .records(listed("baby"));
+
+    assertEquals(
+        1,
+        booked
+            .by(PeopleFixtures.NURSE)
+            .records(link)
+            .by(PeopleFixtures.NURSE)
+            .isRefused(link)
+            .size());
+  }
+
+  @Test
+  void and_gain_no_right_by_recording_themselves_as_the_chair() {
+    JournalEvent link = link(new Value.Text("https://video.example.org/j/2"));
+    JournalEvent cancel =
+        new MeetingEvent.MeetingCancelled("m1", Map.of("reason", new Value.Text("Snow.")));
+    MeetingScenario taken =
+        ahead
+            .on("Wed 11 Mar 2026 13:00")
+            .with(PeopleFixtures.NURSE, PeopleFixtures.DIRECTOR)
+            .by(PeopleFixtures.NURSE)
+            .records(MeetingScenario.takesTheChair(PeopleFixtures.NURSE));
+
+    for (JournalEvent change : List.of(cancel, link)) {
+      assertTrue(
+          taken
+              .by(PeopleFixtures.NURSE)
+              .isRefused(change)
+              .get(0)
+              .message()
+              .startsWith("Only the business unit or the chair"));
+    }
+    taken
+        .by(PeopleFixtures.DIRECTOR)
+        .records(MeetingScenario.takesTheChair(PeopleFixtures.NURSE))
+        .by(PeopleFixtures.NURSE)
+        .records(link);
   }
 
   private static JournalEvent link(Value link) {

@@ -110,7 +110,8 @@ public record MeetingView(
 
   /** Whether the viewer may change the format, venue, length and joining link. */
   public boolean canSetDetails() {
-    return permissions.canManage()
+    return permissions.leads()
+        && permissions.canManage()
         && !caller.scrutineer()
         && !caller.closed()
         && !status.cancelled();

@@ -53,6 +53,7 @@ record BodyEventValidator(
     ValidationResult result) {
 
   private static final String MOVE_OR_CANCEL = "move or cancel a meeting";
+  private static final String CHANGE_DETAILS = "change a meeting’s details";
 
   void validate(JournalEvent event) {
     DutyValidator duties = new DutyValidator(bodyFile, framework, authority, proposal, result);
@@ -88,6 +89,11 @@ record BodyEventValidator(
     } else if (event instanceof MeetingCancelled calledOff) {
       meetingToChange(calledOff.meeting(), MOVE_OR_CANCEL)
           .ifPresent(m -> times().validateCancellation(calledOff, m));
+    } else if (event instanceof MeetingDetailsSet details) {
+      meetingToDetail(details).ifPresent(m -> invitation(m).validateLink(details));
+    } else if (event instanceof MeetingModeChanged changed) {
+      meetingToChange(changed.meeting(), CHANGE_DETAILS)
+          .ifPresent(m -> invitation(m).validateModeChange(changed));
     } else if (event instanceof AgendaEvent.ItemRemoved removed) {
       meetingToChange(removed.meeting(), "take a case off the agenda")
           .ifPresent(m -> requireNoOutcome(removed.item(), m));
@@ -105,12 +111,6 @@ record BodyEventValidator(
       requireUnusedId(called);
       times().requireFrameworkInForce(called.startsAt());
 
-    } else if (event instanceof MeetingDetailsSet meetingLinked) {
-      meeting(meetingLinked.meeting(), proposal.now())
-          .ifPresent(m -> invitation(m).validateLink(meetingLinked));
-    } else if (event instanceof MeetingModeChanged changed) {
-      meeting(changed.meeting(), proposal.now())
-          .ifPresent(m -> invitation(m).validateModeChange(changed));
     } else if (event instanceof AgendaOrdered ordered) {
       meeting(ordered.meeting(), proposal.now())
           .ifPresent(
@@ -149,8 +149,7 @@ record BodyEventValidator(
                     .isPresent()) {
                   result.addViolation(
                       Reason.integrity("item", "This item was deferred to another meeting.")
-                          .withRemedy(
-                              "To decide it at this meeting after all, put it on the agenda again."));
+                          .withRemedy("Book another meeting, and record the decision there."));
                 }
                 times().validateConclusionTime(m);
               });
@@ -225,6 +224,29 @@ record BodyEventValidator(
         Reason.authority("Only the business unit or the chair can " + change + ".")
             .withRemedy("Ask the business unit."));
     return Optional.empty();
+  }
+
+  /** Giving a meeting its first details is part of booking it, which any member can do. */
+  private Optional<MeetingStatus> meetingToDetail(MeetingDetailsSet details) {
+    String meeting = details.meeting();
+    boolean booked =
+        bodyFile
+            .journal()
+            .active()
+            .anyMatch(
+                known ->
+                    known.event() instanceof MeetingCalled called
+                        && called.meeting().equals(meeting)
+                        && known.entry().metadata().by().person().equals(proposal.by().person()));
+    if (booked
+        && bodyFile
+            .journal()
+            .active(MeetingDetailsSet.class)
+            .noneMatch(earlier -> earlier.meeting().equals(meeting))) {
+      requirePermissionToRecord(details);
+      return meeting(meeting, proposal.now());
+    }
+    return meetingToChange(meeting, CHANGE_DETAILS);
   }
 
   private void requireNoOutcome(String item, MeetingStatus meeting) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
@@ -41,15 +42,18 @@ record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId
     List<Arrived> gone = new ArrayList<>();
     byPerson.values().forEach(moves -> classify(inOrder(moves), here, gone));
     Set<PersonId> in = here.stream().map(Arrived::person).collect(Collectors.toSet());
-    return new Presence(here, gone, chair(meeting, journal, at).filter(in::contains));
+    return new Presence(here, gone, chair(meeting, journal, at, turn -> true).filter(in::contains));
   }
 
-  private static Optional<PersonId> chair(String meeting, Journal journal, Instant at) {
+  /** Returns who took the last of the turns in the chair that count, even if they have left. */
+  static Optional<PersonId> chair(
+      String meeting, Journal journal, Instant at, Predicate<KnownEntry> counts) {
     List<KnownEntry> taken =
         journal
             .active()
             .filter(entry -> entry.event() instanceof ChairTaken c && c.meeting().equals(meeting))
             .filter(entry -> !entry.happened().start().isAfter(at))
+            .filter(counts)
             .toList();
     return inOrder(taken).stream()
         .map(entry -> ((ChairTaken) entry.event()).person())

@@ -223,6 +223,8 @@ class MeetingReschedulingTest {
     }
     assertFalse(planned.panel().meeting("nurse", planned.meeting()).permissions().canChange());
     assertTrue(planned.panel().meeting("director", planned.meeting()).permissions().canChange());
+    assertFalse(planned.panel().meeting("nurse", planned.meeting()).canSetDetails());
+    assertTrue(planned.panel().meeting("director", planned.meeting()).canSetDetails());
   }
 
   @Test

@@ -1,7 +1,9 @@
 package org.candour.web.meetings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.ScheduleCommand;
@@ -14,6 +16,7 @@ import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
+import org.candour.web.meetings.sitting.MeetingController;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.FormElement;
@@ -88,6 +91,21 @@ class MeetingChangeFormTest {
 
     assertThat(shown.fields()).containsKeys("mode", "place").doesNotContainKey("starts-day");
     assertThat(form.command(shown).startsAt()).isEqualTo(view.status().startsAt());
+  }
+
+  @Test
+  void is_not_shown_to_anyone_but_the_business_unit_or_the_chair() {
+    MeetingController controller =
+        new MeetingController() {
+          @Override
+          protected MeetingView openMeeting(String body, String meeting) {
+            return RecordCopy.with(
+                view, "permissions", new MeetingView.Permissions(true, false, false, false));
+          }
+        };
+
+    assertThatThrownBy(controller::showChangeForm).isInstanceOf(NotFoundException.class);
+    assertThatThrownBy(controller::cancelForm).isInstanceOf(NotFoundException.class);
   }
 
   @Test

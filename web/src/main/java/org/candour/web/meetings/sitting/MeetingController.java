@@ -163,6 +163,7 @@ public class MeetingController extends AbstractMeetingController {
 
   private MeetingChangeForm changeForm() {
     MeetingView view = openMeeting(body, meeting);
+    require(view.permissions().leads());
     return new MeetingChangeForm(
         view, UnemailedPeople.warning(meetingService.toTell(view), email.isEnabled(view.caller())));
   }
