@@ -14,6 +14,7 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.lists.ListRows.MeetingRow;
 import org.candour.domain.body.Seat;
 import org.candour.domain.form.Option;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -36,7 +37,7 @@ import org.candour.web.common.form.FormFlow;
 /**
  * The form that chooses or schedules the meeting at which a body takes a review's decision.
  *
- * @param meetings the body's meetings that are not over
+ * @param meetings the body's meetings that are not over, and have not deferred this decision
  * @param notes the warnings about each candidate date
  */
 record AgendaForm(
@@ -65,9 +66,20 @@ record AgendaForm(
         meetings.stream()
             .filter(row -> row.body().equals(body.body()))
             .filter(row -> now.isBefore(LondonTime.endOf(row.startsAt().day())))
+            .filter(row -> !hasDeferred(row, view, review, stepId))
             .toList();
     return Optional.of(
         new AgendaForm(view, review, step.orElseThrow(), body, ahead, Map.of(), List.of()));
+  }
+
+  private static boolean hasDeferred(MeetingRow row, CaseView view, String review, String step) {
+    return view.history().stream()
+        .anyMatch(
+            entry ->
+                entry.event() instanceof ProgressEvent.DecisionDeferred deferred
+                    && deferred.meeting().equals(row.meeting())
+                    && deferred.review().equals(review)
+                    && deferred.step().equals(step));
   }
 
   private static Optional<Owner> meetingBody(StepStatus step, CaseView view) {
