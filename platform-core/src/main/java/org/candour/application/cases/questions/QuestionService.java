@@ -89,9 +89,8 @@ public class QuestionService {
                     .map(
                         question ->
                             new RequestChangeNotifier(MailEnqueuer.of(request), opened.row().id())
-                                .ofQuestion(question, opened.caseFile(), opened.assessment())))
-        .filter(recipients -> !recipients.isEmpty())
-        .isPresent();
+                                .reaches(question, opened.caseFile(), opened.assessment())))
+        .orElse(false);
   }
 
   /** Holds a file for a reply. It joins the case only when the reply is sent. */

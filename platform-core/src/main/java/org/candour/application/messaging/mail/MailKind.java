@@ -13,6 +13,8 @@ public enum MailKind {
   LATE("Overdue task", "mail about what is overdue"),
   /** The business unit has sent a reminder about one of the recipient's tasks. */
   REMINDED("Reminder", "mail about a reminder"),
+  /** A request or a question that the recipient was emailed has been withdrawn. */
+  WITHDRAWN("Request no longer needed", ""),
   /** A notice required by the policy, such as the outcome of a review. Sent as a separate email. */
   NOTICE("Notice", "mail about a notice"),
   /** The policy requires the recipient to be told that others are late. */

@@ -198,8 +198,8 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
   }
 
   /**
-   * Renders the message for an outbox row. Empty if a later one supersedes it or the meeting is
-   * over. A person who has no role any more gets only a removal, and only after an invitation.
+   * Renders the message for an outbox row. Empty if a later one supersedes it or the meeting has
+   * been held. A person who has no role any more gets only a removal, and only after an invitation.
    */
   Optional<RenderedMail.Invitation> render(OutboxRow row) {
     int slash = row.about().lastIndexOf('/');
@@ -220,6 +220,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
         .filter(status -> context.now().isBefore(LondonTime.endOf(status.startsAt().day())))
         .filter(
             status -> revision.isRemoval() || status.cancelled() || hasRole(row.person(), status))
+        .filter(status -> revision.isRemoval() || !isTooLate(row.person(), status))
         .map(
             status ->
                 new RenderedMail.Invitation(
@@ -235,6 +236,15 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
                         : MeetingDetails.of(meeting, journal.entries()).heldAs(status.mode()),
                     movedFrom(status, own, journal.entries()),
                     reply(row.person(), new Invitees(bodyFile, status))));
+  }
+
+  /** Once a meeting has sat, only a guest whose item has yet to be taken needs an invitation. */
+  private boolean isTooLate(PersonId person, MeetingStatus meeting) {
+    return meeting.attended()
+        && !meeting.cancelled()
+        && !context.now().isBefore(meeting.startsAt().start())
+        && meeting.items().stream()
+            .noneMatch(item -> item.concluded().isEmpty() && item.invited().contains(person));
   }
 
   private static boolean isCurrent(InvitationRevision revision, List<OutboxRow> own) {

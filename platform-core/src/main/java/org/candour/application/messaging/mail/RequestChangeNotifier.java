@@ -3,7 +3,6 @@ package org.candour.application.messaging.mail;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.LoadedCase;
 import org.candour.domain.journal.JournalEntry;
@@ -75,65 +74,78 @@ public record RequestChangeNotifier(MailEnqueuer mail, String caseId) {
         : Optional.empty();
   }
 
-  /** Returns who is emailed if a question changes. */
-  public Recipients ofQuestion(AgencyQuestion question, CaseFile caseFile, Assessment assessment) {
-    return recipients(
-        QuestionTasks.task(question, caseFile), caseFile, assessment, any -> true, true);
+  /**
+   * Whether a question's agency hears by email that it has changed. An email that has yet to ask
+   * the question gives its latest date.
+   */
+  public boolean reaches(AgencyQuestion question, CaseFile caseFile, Assessment assessment) {
+    return !ofQuestion(question, caseFile, assessment).isEmpty()
+        || (question.status().isOwed()
+            && mail
+                .repository(OutboxRepository.class)
+                .about(
+                    mail.partnership(),
+                    MailKind.YOURS.code(),
+                    caseId,
+                    QuestionTasks.codeOf(question))
+                .stream()
+                .anyMatch(row -> row.state() == OutboxRow.State.WAITING));
+  }
+
+  private Recipients ofQuestion(AgencyQuestion question, CaseFile caseFile, Assessment assessment) {
+    return recipients(QuestionTasks.task(question, caseFile), caseFile, assessment, sent());
   }
 
   /**
    * Returns who is emailed, for each task that an agency owes, if a live case is closed as a
-   * mistake. They are those who were emailed about that task.
+   * mistake.
    */
   public List<Recipients> ofClosure(CaseFile caseFile, Assessment assessment) {
-    List<OutboxRow> sent = mail.repository(OutboxRepository.class).sent(mail.partnership(), caseId);
+    List<OutboxRow> sent = sent();
     return new CaseTasks(caseFile, assessment)
         .all().stream()
             .filter(task -> task.kind().isForAgency() && task.owner().agency().isPresent())
-            .map(
-                task ->
-                    recipients(
-                        task,
-                        caseFile,
-                        assessment,
-                        person ->
-                            sent.stream()
-                                .anyMatch(
-                                    row ->
-                                        row.person().equals(person)
-                                            && row.about().equals(task.code())
-                                            && MailKind.of(row.kind()).isTask()),
-                        sent.stream().anyMatch(row -> TeamMailboxNotifier.isAbout(row, task))))
+            .map(task -> recipients(task, caseFile, assessment, sent))
             .toList();
   }
 
+  private List<OutboxRow> sent() {
+    return mail.repository(OutboxRepository.class).sent(mail.partnership(), caseId);
+  }
+
+  /** Only those who were emailed about a task are told that it has changed. */
   private Recipients recipients(
-      Task task,
-      CaseFile caseFile,
-      Assessment assessment,
-      Predicate<PersonId> included,
-      boolean withMailbox) {
+      Task task, CaseFile caseFile, Assessment assessment, List<OutboxRow> sent) {
     CaseTasks tasks = new CaseTasks(caseFile, assessment);
     Function<PersonId, AccessDecision> access = AccessEngine.accessChecker(caseFile, assessment);
+    List<PersonId> told =
+        sent.stream()
+            .filter(row -> row.about().equals(task.code()) && MailKind.of(row.kind()).isTask())
+            .map(OutboxRow::person)
+            .toList();
     return new Recipients(
         task,
         mail.reachablePeople().stream()
-            .filter(person -> !mail.sender().equals(Optional.of(person)) && included.test(person))
+            .filter(person -> !mail.sender().equals(Optional.of(person)) && told.contains(person))
             .filter(person -> mail.isFor(person, owner -> tasks.isFor(task, owner)))
             .filter(person -> access.apply(person).open())
             .toList(),
-        withMailbox && new TeamMailboxNotifier(mail).reaches(task.code()));
+        sent.stream().anyMatch(row -> TeamMailboxNotifier.isAbout(row, task))
+            && new TeamMailboxNotifier(mail).reaches(task.code()));
   }
 
   private void enqueue(Recipients recipients, JournalEntry entry) {
     String about = KEY_PREFIX + entry.sequence();
-    mail.enqueue(recipients.people(), MailKind.YOURS, caseId, about, "once");
+    MailKind kind =
+        entry.event() instanceof QuestionEvent.QuestionRedated
+            ? MailKind.YOURS
+            : MailKind.WITHDRAWN;
+    mail.enqueue(recipients.people(), kind, caseId, about, "once");
     if (recipients.mailbox()) {
       String owner =
           new Owner.OfAgency(recipients.task().owner().agency().orElseThrow(), "").code();
       new TeamMailboxNotifier(mail)
-          .enqueue(
-              about + "/" + owner, MailKind.YOURS, caseId, "once", entry.metadata().by().person());
+          .enqueue(about + "/" + owner, kind, caseId, "once", entry.metadata().by().person());
     }
   }
 
@@ -147,7 +159,7 @@ public record RequestChangeNotifier(MailEnqueuer mail, String caseId) {
     if (loaded.assessment().mistake().filter(end -> end.sequence() == sequence).isPresent()) {
       return Optional.of(
           MailItem.of(
-              MailKind.YOURS,
+              MailKind.WITHDRAWN,
               "No longer needed: our request for information (" + reference + ")",
               "We no longer need what we asked your agency for in case "
                   + reference
@@ -172,7 +184,7 @@ public record RequestChangeNotifier(MailEnqueuer mail, String caseId) {
     if (!(event instanceof QuestionEvent.QuestionRedated change)) {
       return Optional.of(
           MailItem.of(
-              MailKind.YOURS,
+              MailKind.WITHDRAWN,
               "No longer needed: our question of "
                   + MailDates.brief(question.askedOn())
                   + " ("

@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.command.MinutesCommand;
@@ -132,6 +133,37 @@ class MeetingMailTest {
         .asString()
         .contains("Updated: ")
         .doesNotContain("moved", "confirm");
+  }
+
+  @Test
+  void no_invitation_goes_once_the_meeting_has_been_held_except_to_a_guest_who_is_awaited(
+      TestStore db) {
+    PanelFixture before = PanelFixture.appointed(db);
+    List.of("nurse", "officer").forEach(db::giveAddress);
+    String reference = DecidedCase.referred(before);
+    var booked = done(before.minutes(-2).book(new AtInstant(PanelFixture.TEN), reference)).status();
+    PanelFixture at = before.minutes(5);
+    at.arrive(booked.meeting(), "director");
+    at.execute(
+        booked.meeting(),
+        new AgendaCommand.InviteToItem(booked.items().get(0).item(), new PersonId("officer")));
+
+    assertThat(sent(at))
+        .filteredOn(mail -> mail.invitation().isPresent())
+        .extracting(mail -> mail.person().value())
+        .containsExactly("officer");
+  }
+
+  @Test
+  void an_invitation_still_goes_after_the_start_if_no_one_has_arrived(TestStore db) {
+    PanelFixture before = PanelFixture.appointed(db);
+    db.giveAddress("nurse");
+    done(before.minutes(-2).book(new AtInstant(PanelFixture.TEN), DecidedCase.referred(before)));
+
+    assertThat(sent(before.minutes(5)))
+        .filteredOn(mail -> mail.invitation().isPresent())
+        .extracting(mail -> mail.person().value())
+        .containsExactly("nurse");
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.candour.application.people.organisations;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.application.PanelFixture.done;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +91,35 @@ class RequestChangeMailTest {
         .asString()
         .contains("This copy is for your team mailbox", "We have withdrawn our question", reference)
         .doesNotContain("Zelda");
+    assertThat(mails)
+        .flatExtracting(RenderedMail::items)
+        .extracting(item -> item.kind().label())
+        .containsOnly("Request no longer needed");
+  }
+
+  @Test
+  void is_not_announced_to_anyone_who_was_never_emailed_the_question(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = addMillSchool(unit);
+    String reference = referAndAsk(unit, Map.of(mill, new PersonId("mia")));
+    unit.onCase("mia", reference, Commands.sendReturn(mill, "Seen twice."));
+    unit.mails();
+    var questions =
+        new QuestionService(db.store(), db.cache(unit.framework()), unit::now, TestStore.FILES);
+    LocalDate due = LondonTime.dayOf(unit.now()).plusDays(7);
+    var ask = new QuestionCommand.AskQuestion(Set.of(mill), "Who is Zelda?", due);
+    long question =
+        done(questions.execute(unit.user("ann"), reference, ask, CommandOptions.now()))
+            .all()
+            .get(0)
+            .id();
+    assertThat(questions.reachesAgency(unit.user("ann"), reference, question)).isTrue();
+
+    var withdraw = new QuestionCommand.WithdrawQuestion(question);
+    done(questions.execute(unit.user("ann"), reference, withdraw, CommandOptions.now()));
+
+    assertThat(calledOff(unit)).isEmpty();
+    assertThat(questions.reachesAgency(unit.user("ann"), reference, question)).isFalse();
   }
 
   @Test
