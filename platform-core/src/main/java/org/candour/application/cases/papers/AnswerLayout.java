@@ -44,6 +44,24 @@ public record AnswerLayout(
     this(meanings, unsafe, question -> Optional.empty());
   }
 
+  /**
+   * Returns the layout that prints plain labels in place of questions.
+   *
+   * @param labels the policy's own labels, by the id of the fact or question
+   */
+  public static AnswerLayout plain(
+      DeclaredMeanings meanings, RestrictedWords unsafe, Map<String, String> labels) {
+    return new AnswerLayout(
+        meanings,
+        unsafe,
+        question ->
+            Optional.ofNullable(labels.get(question.id()))
+                .or(
+                    () ->
+                        Optional.of("Reasons")
+                            .filter(label -> meanings.of(question) == Meaning.REASONS)));
+  }
+
   /** Returns the short answers, a decision's points and then the longer answers. */
   public List<Passage> passages(List<PaperAnswer> answers) {
     return passages(List.of(), answers);

@@ -2,10 +2,14 @@ package org.candour.application.meetings.minutes;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.papers.AnswerLayout;
+import org.candour.application.cases.papers.DeclaredMeanings;
 import org.candour.application.cases.papers.PlanText;
 import org.candour.application.common.request.CommandContext;
 import org.candour.document.write.pdf.Passage;
@@ -19,6 +23,8 @@ import org.candour.domain.journal.Disagreement;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
@@ -27,6 +33,7 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.text.CaseEntryFormatter;
 import org.candour.engine.text.FormattedAnswer;
 import org.candour.engine.validation.Journal;
@@ -36,7 +43,8 @@ import org.candour.engine.validation.KnownEntry;
  * Writes the minutes of an item about a case. Answers are laid out by their type and length, so no
  * later change of meaning can reword them.
  */
-record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> present) {
+record CaseMinutes(
+    MinutedCase minuted, MinutesLayout layout, Optional<Row> inquorate, Optional<Row> present) {
   /** The most characters in an answer in the table of points. */
   private static final int LONGEST_POINT = 40;
 
@@ -47,7 +55,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> p
   private static final int NARROW_ANSWER = 10;
 
   /** An answer in words. */
-  private record Answer(Field question, String text) {
+  private record Answer(Field question, String label, String text) {
     boolean isDissent() {
       return question.id().equals(DecisionEvent.DISSENT);
     }
@@ -62,7 +70,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> p
     }
 
     Row row() {
-      return Row.asked(question.label(), new Passage.Words(text));
+      return Row.asked(label, new Passage.Words(text));
     }
   }
 
@@ -203,17 +211,45 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> p
     CaseEntryFormatter formatter = minuted.view().formatter();
     List<Field> questions = formatter.fields(entry);
     List<FormattedAnswer> formatted = formatter.of(entry).answers();
+    Function<Field, String> labels = labels(entry);
     List<Answer> answers = new ArrayList<>();
     for (int i = 0; i < questions.size(); i++) {
+      String label = labels.apply(questions.get(i));
       Value value = entry.event().answers().getOrDefault(questions.get(i).id(), new Value.Erased());
       if (value.open() instanceof Value.Document document) {
         // Its checksum is for the audit trail, and means nothing to a member.
-        answers.add(new Answer(questions.get(i), "Version " + document.version()));
+        answers.add(new Answer(questions.get(i), label, "Version " + document.version()));
       } else if (!(value.open() instanceof Value.Erased) && !formatted.get(i).answer().isBlank()) {
-        answers.add(new Answer(questions.get(i), formatted.get(i).answer()));
+        answers.add(new Answer(questions.get(i), label, formatted.get(i).answer()));
       }
     }
     return answers;
+  }
+
+  /**
+   * Labels answers as the review's report does. The labels are those of the entry's version of the
+   * policy, so that a later one cannot reword the minutes.
+   */
+  private Function<Field, String> labels(JournalEntry entry) {
+    if (layout.isBefore(MinutesLayout.GUEST_CHAIRS)) {
+      return Field::label;
+    }
+    CaseView view = minuted.view();
+    int version = entry.metadata().framework();
+    Map<String, String> own =
+        view.assessment()
+            .review(minuted.item().review())
+            .flatMap(
+                review ->
+                    view.frameworks()
+                        .version(version)
+                        .flatMap(policy -> policy.pathway(review.type().id())))
+            .flatMap(ReviewType::report)
+            .map(ReportTemplate::labels)
+            .orElse(Map.of());
+    return AnswerLayout.plain(
+            DeclaredMeanings.asAt(view.frameworks(), version), RestrictedWords.NONE, own)
+        ::label;
   }
 
   private Passage table(List<Answer> points) {
@@ -228,7 +264,7 @@ record CaseMinutes(MinutedCase minuted, Optional<Row> inquorate, Optional<Row> p
             .map(
                 point ->
                     TableLayout.Row.of(
-                        TableLayout.Cell.of(point.question().label()),
+                        TableLayout.Cell.of(point.label()),
                         point.text().equals(yes)
                             ? TableLayout.Cell.bold(yes)
                             : TableLayout.Cell.of(point.text())))

@@ -13,7 +13,8 @@ public enum MinutesLayout {
   NUMBERED(2),
   /**
    * As before, but a guest who chairs is listed once, a discussion needs no unset quorum, each item
-   * says who was there if that changed, and an owner comes before their agency.
+   * says who was there if that changed, an owner comes before their agency, answers have plain
+   * labels, and the quorum is given in the agenda's order.
    */
   GUEST_CHAIRS(3);
 

@@ -32,7 +32,7 @@ record NumberedParts(MinutesGenerator of) {
     List<Part> parts = new ArrayList<>();
     parts.add(new Part(MinutesPart.MEETING, "Meeting details", List.of(new Passage.Words(held()))));
     List<Passage.Labelled.Row> attendance = new ArrayList<>(new AttendanceRows(of, byItem).all());
-    standing.row().ifPresent(attendance::add);
+    standing.row(of.layout()).ifPresent(attendance::add);
     parts.add(
         new Part(MinutesPart.ATTENDANCE, "Attendance", List.of(new Passage.Labelled(attendance))));
     if (!business.questions().isEmpty()) {
@@ -59,7 +59,7 @@ record NumberedParts(MinutesGenerator of) {
       Set<PersonId> withdrew =
           new MinutesItemGenerator(of).stoodAside(minuted.item()).collect(Collectors.toSet());
       CaseMinutes written =
-          new CaseMinutes(minuted, standing.inquorate(id), byItem.row(id, withdrew));
+          new CaseMinutes(minuted, of.layout(), standing.inquorate(id), byItem.row(id, withdrew));
       items.put(id, new Part(id, written.title(), written.passages()));
     }
     List<String> withheld = new ArrayList<>();

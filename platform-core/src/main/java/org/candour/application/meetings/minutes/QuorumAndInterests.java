@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Passage.Labelled.Row;
@@ -139,7 +140,7 @@ record QuorumAndInterests(
   }
 
   /** Returns the row below the attendance, or empty if there is nothing to say. */
-  Optional<Row> row() {
+  Optional<Row> row(MinutesLayout layout) {
     List<String> sentences = new ArrayList<>();
     List<Passage> passages = new ArrayList<>();
     List<QuorumVerdict> all =
@@ -158,6 +159,9 @@ record QuorumAndInterests(
                       new Passage.Urgent("The meeting was not quorate for " + items + ".")));
       items(QuorumVerdict.State.QUORATE)
           .ifPresent(items -> sentences.add("The meeting was quorate for " + items + "."));
+      if (!layout.isBefore(MinutesLayout.GUEST_CHAIRS) && beganQuorate()) {
+        passages.add(0, new Passage.Words(sentences.remove(0)));
+      }
     }
     boolean statesQuorum = !sentences.isEmpty() || !passages.isEmpty();
     List<String> interests = interests();
@@ -169,6 +173,18 @@ record QuorumAndInterests(
     return passages.isEmpty()
         ? Optional.empty()
         : Optional.of(new Row(statesQuorum ? withQuorum : "Interests", true, "", passages));
+  }
+
+  /** Whether a quorate item comes before the first visible item that was not. */
+  private boolean beganQuorate() {
+    return order.positions().stream()
+        .map(AgendaOrder.Position::item)
+        .filter(withdrew::containsKey)
+        .flatMap(item -> Stream.ofNullable(verdicts.get(item)))
+        .map(QuorumVerdict::state)
+        .filter(Set.of(QuorumVerdict.State.QUORATE, QuorumVerdict.State.NOT_QUORATE)::contains)
+        .findFirst()
+        .equals(Optional.of(QuorumVerdict.State.QUORATE));
   }
 
   /** Returns the row that goes under an item that was taken without a quorum. */

@@ -75,7 +75,9 @@ record ReportMaterial(
   }
 
   AnswerLayout layout() {
-    return new AnswerLayout(subjects.meanings(), restricted, this::plainLabel);
+    return isPlain()
+        ? AnswerLayout.plain(subjects.meanings(), restricted, template().labels())
+        : new AnswerLayout(subjects.meanings(), restricted);
   }
 
   /** See {@link ReportLayout#isPlain}. */
@@ -86,12 +88,6 @@ record ReportMaterial(
   /** Returns what page 1 prints beside an answer. Earlier layouts print the question. */
   String label(Field question) {
     return isPlain() ? layout().label(question) : question.label();
-  }
-
-  private Optional<String> plainLabel(Field question) {
-    return Optional.ofNullable(template().labels().get(question.id()))
-        .or(() -> Optional.of("Reasons").filter(label -> means(question, Meaning.REASONS)))
-        .filter(label -> isPlain());
   }
 
   /**

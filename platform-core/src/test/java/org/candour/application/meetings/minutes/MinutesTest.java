@@ -357,8 +357,9 @@ class MinutesTest {
 
     assertThat(words(draft))
         .containsSubsequence(
+            "The meeting was quorate for item 1.",
             "The meeting was not quorate for item 2.",
-            "The meeting was quorate for item 1. nurse declared an interest in item 2 and withdrew.",
+            "nurse declared an interest in item 2 and withdrew.",
             "1. Case",
             "No decision was recorded.",
             "2. Case",

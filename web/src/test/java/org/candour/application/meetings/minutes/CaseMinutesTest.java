@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Step;
@@ -24,8 +25,32 @@ class CaseMinutesTest {
     assertThat(minutes("final-report")).doesNotContain("Hire staff.");
   }
 
+  @Test
+  void label_answers_as_the_report_does_except_in_a_released_layout() {
+    CasePageFixture dudley = CasePageFixture.withStep("dudley", "pack-shared");
+    Map<String, Value> answers =
+        Map.of(
+            "reasons", new Value.Text("It was serious."),
+            "immediate-danger", new Value.YesNo(false),
+            "national-review", new Value.Text("The issues are local."));
+
+    assertThat(minutes(dudley, "rapid-review", "none", answers, MinutesLayout.CURRENT))
+        .contains("Reasons", "Immediate action needed", "National review")
+        .doesNotContain("?");
+    assertThat(minutes(dudley, "rapid-review", "none", answers, MinutesLayout.NUMBERED))
+        .contains("What are the reasons for this decision?", "Is a national review needed");
+  }
+
   private static String minutes(String step) {
-    CasePageFixture fixture = PlanFixture.proposed();
+    return minutes(PlanFixture.proposed(), step, "signed-off", Map.of(), MinutesLayout.CURRENT);
+  }
+
+  private static String minutes(
+      CasePageFixture fixture,
+      String step,
+      String option,
+      Map<String, Value> answers,
+      MinutesLayout layout) {
     ItemStanding item =
         fixture
             .meeting((Step.Decision) fixture.type.step(step).orElseThrow())
@@ -36,10 +61,12 @@ class CaseMinutesTest {
     KnownEntry last = Journal.of(view.history()).known().get(view.history().size() - 1);
     JournalEvent agreed =
         new DecisionEvent.DecisionMade(
-            "review-1", step, "signed-off", Map.of(), Optional.empty(), Optional.empty());
+            "review-1", step, option, answers, Optional.empty(), Optional.empty());
     KnownEntry decision =
         new KnownEntry(last.entry().withEvent(agreed), agreed, last.happened(), false, false);
     MinutedCase minuted = new MinutedCase(item, view, List.of(), List.of(decision), List.of());
-    return new CaseMinutes(minuted, Optional.empty(), Optional.empty()).passages().toString();
+    return new CaseMinutes(minuted, layout, Optional.empty(), Optional.empty())
+        .passages()
+        .toString();
   }
 }
