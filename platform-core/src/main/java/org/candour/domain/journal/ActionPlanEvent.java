@@ -201,6 +201,13 @@ public sealed interface ActionPlanEvent extends JournalEvent {
       answers = Map.copyOf(answers);
     }
 
+    /**
+     * Whether it was recorded by signing off a report that corrects or drops the recommendation.
+     */
+    public boolean comesFromReport() {
+      return answers.containsKey(Recommended.FROM_REPORT);
+    }
+
     /** Returns the recommendation that says the same in new words, if that is what replaces it. */
     public Optional<String> rewordedAs() {
       return supersededBy.filter(id -> answers.containsKey(REWORDED));

@@ -155,13 +155,24 @@ public record ActionValidator(
 
   /** The signer of a report need not be in the business unit. */
   private boolean isInSignedReport(ActionPlanEvent event) {
-    return event instanceof Recommended recommended
-        && recommended.comesFromReport()
-        && proposal.events().stream()
-            .anyMatch(
-                other ->
-                    other instanceof ReportEvent.ReportSignedOff signed
-                        && signed.review().equals(recommended.review()));
+    Optional<String> review = Optional.empty();
+    if (event instanceof Recommended recommended && recommended.comesFromReport()) {
+      review = Optional.of(recommended.review());
+    } else if (event instanceof RecommendationAnswered answered && answered.comesFromReport()) {
+      review =
+          now.plan()
+              .recommendation(answered.recommendation())
+              .map(ActionPlan.Recommendation::review);
+    }
+    return review.filter(this::signsOffReportOf).isPresent();
+  }
+
+  private boolean signsOffReportOf(String review) {
+    return proposal.events().stream()
+        .anyMatch(
+            event ->
+                event instanceof ReportEvent.ReportSignedOff signed
+                    && signed.review().equals(review));
   }
 
   private boolean isInScrutinyReport(ActionPlanEvent event) {

@@ -24,6 +24,7 @@ import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -39,7 +40,8 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
     List<Task> tasks = new ArrayList<>();
     assessment.reviews().stream()
         .filter(review -> report(review).isEmpty())
-        .forEach(review -> missingReport(review).ifPresent(tasks::add));
+        .forEach(
+            review -> missingReport(review).or(() -> correction(review)).ifPresent(tasks::add));
     requested().forEach(request -> tasks.add(request.task()));
     if (!assessment.findings().isEmpty()) {
       assessment.reviews().forEach(review -> tasks.addAll(laterSignOffs(review)));
@@ -147,6 +149,31 @@ record DocumentTasks(CaseFile caseFile, Assessment assessment) {
                                 ? "Send the signed "
                                 : "Prepare or attach the ")
                             + review.type().report().orElseThrow().nameInSentence()));
+  }
+
+  /** Asks for a report to be sent again, once a correction to it has been signed off. */
+  private Optional<Task> correction(ReviewStatus review) {
+    return review
+        .sendingSteps()
+        .filter(step -> SendingRule.hasCorrectionToSend(review, step, caseFile.journal()))
+        .findFirst()
+        .filter(
+            step ->
+                assessment.closure().isEmpty()
+                    && RetentionStatus.ended(caseFile.journal()).isEmpty())
+        .map(
+            step -> {
+              SignedVersion signed =
+                  SignedVersion.current(review, caseFile.journal()).orElseThrow();
+              return RequestedTask.of(
+                      signed.signOff(),
+                      new ReviewStepKey(review.review(), step.step().id()),
+                      Task.Kind.PREPARE_REPORT,
+                      TaskOwner.BUSINESS_UNIT,
+                      "Send the corrected " + review.type().report().orElseThrow().nameInSentence(),
+                      Optional.of(new ResendingTarget(caseFile, review).after(signed.signedOn())))
+                  .task();
+            });
   }
 
   /** A publication takes the place of its step's task, so it keeps that step's date. */

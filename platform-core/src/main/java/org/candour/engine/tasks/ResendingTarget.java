@@ -9,8 +9,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 
 /**
- * Dates the work of sending a report again after its decision was made again. The policy's deadline
- * was met by the first sending, so this is a target, and is never counted as late.
+ * Dates the work of sending a report again, after a correction or a new decision. The policy's
+ * deadline was met by the first sending, so this is a target, and is never counted as late.
  */
 record ResendingTarget(CaseFile caseFile, ReviewStatus review) {
   private static final int WORKING_DAYS = 5;
@@ -29,7 +29,10 @@ record ResendingTarget(CaseFile caseFile, ReviewStatus review) {
         .flatMap(id -> review.step(id).flatMap(StepStatus::met).stream())
         .map(EventTime::day)
         .max(LocalDate::compareTo)
-        .map(decided -> caseFile.calendar().after(decided, WORKING_DAYS))
-        .map(day -> new Task.Due(LondonTime.endOf(day), true, ""));
+        .map(this::after);
+  }
+
+  Task.Due after(LocalDate day) {
+    return new Task.Due(LondonTime.endOf(caseFile.calendar().after(day, WORKING_DAYS)), true, "");
   }
 }

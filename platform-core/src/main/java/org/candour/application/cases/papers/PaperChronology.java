@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.document.write.pdf.Passage;
@@ -76,19 +77,16 @@ public record PaperChronology(
   }
 
   /**
-   * The same, but an incident or death is noted under the date of the row above it, if that is on
-   * the same day. An agency's event may already say what happened.
+   * The same, but an incident or death is noted under the date of every other row of its day, if
+   * there are any. An agency's event may already say what happened.
    */
   public Passage.Table withDaysMarked(String name, List<ChronologyEvent> events) {
     List<Line> lines = new ArrayList<>();
     for (Line line : lines(events, event -> "")) {
-      int last = lines.size() - 1;
-      if (!line.mark().isEmpty()
-          && line.exact()
-          && last >= 0
-          && lines.get(last).exact()
-          && lines.get(last).day().equals(line.day())) {
-        lines.set(last, noting(lines.get(last), unsafe.withholdFrom(line.mark())));
+      Predicate<Line> sameDay = above -> above.exact() && above.day().equals(line.day());
+      if (!line.mark().isEmpty() && line.exact() && lines.stream().anyMatch(sameDay)) {
+        String mark = unsafe.withholdFrom(line.mark());
+        lines.replaceAll(above -> sameDay.test(above) ? noting(above, mark) : above);
       } else {
         lines.add(line);
       }

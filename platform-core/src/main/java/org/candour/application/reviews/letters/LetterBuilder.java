@@ -19,9 +19,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Referrer;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -31,6 +33,7 @@ import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReviewAnswer;
 import org.candour.engine.reports.SendingRule;
+import org.candour.engine.reports.SignedVersion;
 
 /**
  * Builds a letter from the writer's view of the case.
@@ -55,7 +58,8 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
     }
     to.kind().policyText(view.framework()).map(Passage.Words::new).ifPresent(body::add);
     body.add(new Passage.Words(contact()));
-    body.add(new Passage.Words("Yours faithfully,"));
+    body.add(
+        new Passage.Words(referrerName().isPresent() ? "Yours sincerely," : "Yours faithfully,"));
     body.add(new Passage.Words(signature(view, letterhead)));
     String subject = report().map(ReportTemplate::name).orElseGet(this::reviewName);
     return new GeneratedPaper(
@@ -105,7 +109,13 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
                 .orElse("")
             + "\nOur reference: "
             + view.reference(),
-        to.kind() == LetterKind.NATIONAL ? "Dear Panel members," : "Dear colleague,");
+        to.kind() == LetterKind.NATIONAL
+            ? "Dear Panel members,"
+            : "Dear " + referrerName().orElse("colleague") + ",");
+  }
+
+  private Optional<String> referrerName() {
+    return to.referral().flatMap(referral -> Referrer.detail(referral.answers(), Referrer.NAME));
   }
 
   private String contact() {
@@ -145,6 +155,26 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
                 + referralDate()
                 + ". "
                 + outcome));
+    replacedSending()
+        .map(day -> "It replaces the report that we sent on " + LondonTime.format(day) + ".")
+        .ifPresent(sentence -> body.add(new Passage.Words(sentence)));
+  }
+
+  /** Returns when an earlier version was last sent, or else a report approved outside Candour. */
+  private Optional<LocalDate> replacedSending() {
+    Optional<SignedVersion> enclosed = SignedVersion.current(review(), view.history());
+    return SignedVersion.all(review(), view.history()).stream()
+        .filter(version -> !enclosed.equals(Optional.of(version)))
+        .flatMap(version -> version.sentOn().stream())
+        .reduce((earlier, later) -> later)
+        .or(
+            () ->
+                review()
+                    .sendingSteps()
+                    .filter(step -> SendingRule.hasCorrectionToSend(review(), step, view.history()))
+                    .flatMap(step -> step.met().stream())
+                    .map(EventTime::day)
+                    .findFirst());
   }
 
   /** Without a report, the letter itself gives the national Panel the answers to the decision. */

@@ -4,17 +4,19 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.AgencyReply;
 import org.candour.application.common.sections.ReportText;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.engine.reports.ReportBoxIds;
 
 /** Lists every agency that was asked for a return or took part, with the text of its box. */
-record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
+record AgencyListing(ReportMaterial material, ReportSection section) {
 
   List<Passage> passages() {
     Contributions contributions = Contributions.inReport(material.record(), material.template());
@@ -26,9 +28,7 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
       for (AgencyReply reply : kind.replies()) {
         List<String> note = new ArrayList<>(List.of(reply.note()));
         Optional.ofNullable(parts.remove(reply.name())).ifPresent(note::addAll);
-        rows.add(
-            new Passage.Labelled.Row(
-                reply.name(), true, String.join("\n", note).strip(), body(reply, written)));
+        rows.addAll(rows(reply, String.join("\n", note).strip(), written));
       }
       passages.add(new Passage.Note(kind.sentence()));
       kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
@@ -69,20 +69,61 @@ record AgencyListing(ReportMaterial material, SectionBoxes boxes) {
   }
 
   /** An agency that answered several requests has its text beside the first. */
-  private List<Passage> body(AgencyReply reply, Set<String> written) {
-    String sentence = reply.sentence(material.day());
+  private List<Passage.Labelled.Row> rows(AgencyReply reply, String note, Set<String> written) {
     if (reply.kind() == AgencyReply.Kind.NOTHING) {
-      return List.of(new Passage.Urgent(sentence));
+      return List.of(row(reply, note, List.of(new Passage.Urgent(reply.sentence(material.day())))));
     }
-    String text = boxes.find(ReportBoxIds.ofAgency(reply.agency())).map(ReportBox::text).orElse("");
+    Optional<ReportBox> box =
+        section
+            .boxes()
+            .find(ReportBoxIds.ofAgency(reply.agency()))
+            .filter(found -> !found.text().isEmpty() && written.add(reply.agency()));
+    if (box.isEmpty() || !material.isPlain()) {
+      return List.of(opening(reply, note, box.map(ReportBox::text).orElse("")));
+    }
+    return material
+        .copies()
+        .additionsTo(box.get())
+        .map(runs -> withAdditions(reply, note, runs))
+        .orElseGet(() -> List.of(opening(reply, edited(note), box.get().text())));
+  }
+
+  private String edited(String note) {
+    JournalEntry save = Objects.requireNonNull(material.status().edits().get(section.id()));
+    return (note + "\n" + AuthorsWords.edited(save)).strip();
+  }
+
+  private List<Passage.Labelled.Row> withAdditions(
+      AgencyReply reply, String note, List<SourcedTextReader.Run> runs) {
+    List<Passage.Labelled.Row> rows = new ArrayList<>();
+    for (SourcedTextReader.Run run : runs) {
+      List<Passage> words = ReportText.markdown(run.markdown()).passages();
+      if (rows.isEmpty()) {
+        rows.add(opening(reply, note, run.added() ? "" : run.markdown()));
+      } else if (!run.added()) {
+        rows.add(row(reply, reply.note(), words));
+      }
+      if (run.added()) {
+        rows.add(new Passage.Labelled.Row("", false, AuthorsWords.ADDED, words));
+      }
+    }
+    return rows;
+  }
+
+  /** Returns an agency's first row, which says what it sent unless its words make that plain. */
+  private Passage.Labelled.Row opening(AgencyReply reply, String note, String markdown) {
     List<Passage> body = new ArrayList<>();
-    if (!text.isEmpty() && written.add(reply.agency())) {
-      body.addAll(ReportText.markdown(text).passages());
+    if (!markdown.isEmpty()) {
+      body.addAll(ReportText.markdown(markdown).passages());
     }
     if (body.isEmpty() || reply.isNil() || reply.isFoundLater()) {
-      body.add(0, new Passage.Words(sentence));
+      body.add(0, new Passage.Words(reply.sentence(material.day())));
     }
-    return body;
+    return row(reply, note, body);
+  }
+
+  private static Passage.Labelled.Row row(AgencyReply reply, String note, List<Passage> body) {
+    return new Passage.Labelled.Row(reply.name(), true, note, body);
   }
 
   private List<String> amongDecisionMakers() {

@@ -3,7 +3,6 @@ package org.candour.application.reviews.reports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.pathway.ReportTemplate;
@@ -16,7 +15,6 @@ import org.candour.domain.pathway.ReportTemplate;
  * @param soleQuestion whether the heading stands for the only question under it
  */
 record NarrativeLayout(ReportMaterial material, String heading, boolean soleQuestion) {
-  private static final String ADDED = "Added by the author";
 
   static NarrativeLayout onPageOne(ReportMaterial material) {
     return new NarrativeLayout(material, "", false);
@@ -38,17 +36,16 @@ record NarrativeLayout(ReportMaterial material, String heading, boolean soleQues
             && parts.stream()
                 .flatMap(part -> part.question().stream())
                 .allMatch(question -> material.means(question, Meaning.PRESENT_SAFETY));
-    for (List<NarrativePart> run :
-        runs(material.isPlain() ? withAuthorsWordsMarked(parts) : parts)) {
+    for (List<NarrativePart> run : runs(parts)) {
       NarrativePart first = run.get(0);
       String label = onlySafety || soleQuestion ? "" : label(first);
-      if (first.isPlain()) {
+      if (first.isLoose()) {
         for (NarrativePart part : run) {
-          Optional<Passage.Labelled.Row> row = besideSubheading(part.passages());
+          Optional<Passage.Labelled.Row> row = besideMargin(part);
           row.ifPresent(rows::add);
           if (row.isEmpty()) {
             flush(rows, passages);
-            passages.addAll(part.passages());
+            passages.addAll(acrossPage(part));
           }
         }
       } else if (!label.isEmpty() && run.stream().anyMatch(part -> !part.agency().isEmpty())) {
@@ -65,52 +62,31 @@ record NarrativeLayout(ReportMaterial material, String heading, boolean soleQues
     return passages;
   }
 
-  /** Without a note, the author's words would seem to go on from the copy above them. */
-  private List<NarrativePart> withAuthorsWordsMarked(List<NarrativePart> parts) {
-    List<NarrativePart> marked = new ArrayList<>();
-    for (NarrativePart part :
-        parts.stream().flatMap(NarrativeLayout::splitAtSubheadings).toList()) {
-      boolean followsCopy =
-          !marked.isEmpty()
-              && marked.get(marked.size() - 1).isCredited()
-              && part.copied().isEmpty()
-              && part.note().isEmpty()
-              && (part.isPlain()
-                  ? !startsWithSubheading(part.passages())
-                  : label(part).equals(label(marked.get(marked.size() - 1))));
-      marked.add(followsCopy ? NarrativePart.own(part.question(), ADDED, part.passages()) : part);
+  /**
+   * Sets the author's subheading and mark in the margin, like any label. A table needs the whole
+   * width.
+   */
+  private Optional<Passage.Labelled.Row> besideMargin(NarrativePart part) {
+    List<Passage> passages = part.passages();
+    if (!material.isPlain() || passages.stream().anyMatch(Passage.Table.class::isInstance)) {
+      return Optional.empty();
     }
-    return marked;
+    if (passages.size() > 1 && passages.get(0) instanceof Passage.Subheading subheading) {
+      return Optional.of(
+          new Passage.Labelled.Row(
+              subheading.text(), true, part.note(), passages.subList(1, passages.size())));
+    }
+    return part.note().isEmpty() ? Optional.empty() : Optional.of(row("", part));
   }
 
-  private static Stream<NarrativePart> splitAtSubheadings(NarrativePart part) {
-    if (!part.isPlain()) {
-      return Stream.of(part);
+  /** With no margin, the mark goes above the words. */
+  private static List<Passage> acrossPage(NarrativePart part) {
+    List<Passage> passages = new ArrayList<>(part.passages());
+    if (!part.note().isEmpty()) {
+      passages.add(
+          passages.get(0) instanceof Passage.Subheading ? 1 : 0, new Passage.Note(part.note()));
     }
-    List<List<Passage>> pieces = new ArrayList<>();
-    for (Passage passage : part.passages()) {
-      if (pieces.isEmpty() || passage instanceof Passage.Subheading) {
-        pieces.add(new ArrayList<>());
-      }
-      pieces.get(pieces.size() - 1).add(passage);
-    }
-    return pieces.stream().map(part::withPassages);
-  }
-
-  private static boolean startsWithSubheading(List<Passage> passages) {
-    return !passages.isEmpty() && passages.get(0) instanceof Passage.Subheading;
-  }
-
-  /** Sets the author's subheading in the margin, like any label. A table needs the whole width. */
-  private Optional<Passage.Labelled.Row> besideSubheading(List<Passage> passages) {
-    return material.isPlain()
-            && passages.size() > 1
-            && passages.get(0) instanceof Passage.Subheading subheading
-            && passages.stream().noneMatch(Passage.Table.class::isInstance)
-        ? Optional.of(
-            new Passage.Labelled.Row(
-                subheading.text(), true, "", passages.subList(1, passages.size())))
-        : Optional.empty();
+    return passages;
   }
 
   /** Groups neighbours that have the same label. */
@@ -119,7 +95,7 @@ record NarrativeLayout(ReportMaterial material, String heading, boolean soleQues
     for (int index = 0; index < parts.size(); index++) {
       NarrativePart part = parts.get(index);
       if (index == 0
-          || part.isPlain() != parts.get(index - 1).isPlain()
+          || part.isLoose() != parts.get(index - 1).isLoose()
           || !label(part).equals(label(parts.get(index - 1)))) {
         runs.add(new ArrayList<>());
       }

@@ -33,14 +33,9 @@ record NarrativePart(
     return new NarrativePart(question, agency, note, copied, others);
   }
 
-  /** Whether its margin says where its words came from. */
-  boolean isCredited() {
-    return copied.isPresent() && !(agency.isEmpty() && note.isEmpty());
-  }
-
-  /** Whether it needs no margin. */
-  boolean isPlain() {
-    return question.isEmpty() && agency.isEmpty() && note.isEmpty();
+  /** Whether it is the author's own text, under no question. */
+  boolean isLoose() {
+    return question.isEmpty() && copied.isEmpty();
   }
 
   /** Whether it answers, or was copied from, a question of some kind. */

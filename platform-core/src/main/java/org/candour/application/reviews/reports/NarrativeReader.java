@@ -23,8 +23,17 @@ import org.candour.engine.reports.ReviewAnswer;
 /** Reads a section's boxes as the parts that its paper prints, and dates those that are copies. */
 record NarrativeReader(ReportMaterial material, ReportSection section) {
 
+  /** Returns its statements, its own text, and then the answers to its questions. */
+  List<NarrativePart> parts() {
+    AuthorsWords authors = new AuthorsWords(material, section.template());
+    List<NarrativePart> parts = new ArrayList<>(statements());
+    parts.addAll(material.isPlain() ? authors.placed(text()) : text());
+    parts.addAll(answers());
+    return material.isPlain() ? authors.marked(parts) : parts;
+  }
+
   /** Returns its statements about the present, each as copied or as the author has updated it. */
-  List<NarrativePart> statements() {
+  private List<NarrativePart> statements() {
     List<NarrativePart> parts = new ArrayList<>();
     for (ReviewAnswer answer :
         material.record().answers().statementsIn(section.template(), material.template())) {
@@ -36,21 +45,28 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
                 ? part(question, new SourcedText(box.text(), Optional.of(answer), false, false))
                 : NarrativePart.own(
                     question,
-                    "As at " + savedOn(ReportBoxIds.ofStatement(answer)),
+                    "As at "
+                        + savedOn(ReportBoxIds.ofStatement(answer))
+                        + (material.isPlain() ? "\n" + AuthorsWords.UPDATED : ""),
                     ReportText.markdown(box.text()).passages()));
       }
     }
     return parts;
   }
 
-  /** Returns its own text, and then the answers to its questions. */
-  List<NarrativePart> text() {
+  private List<NarrativePart> text() {
     Map<ReviewAnswer, String> drafted = material.texts().subheadings(section.template());
     List<NarrativePart> parts = new ArrayList<>();
     for (SourcedText text : material.copies().read(section.boxes().text().asMarkdown(), drafted)) {
       parts.add(
           part(text.source().filter(answer -> !text.quoted()).map(ReviewAnswer::field), text));
     }
+    return parts;
+  }
+
+  private List<NarrativePart> answers() {
+    Map<ReviewAnswer, String> drafted = material.texts().subheadings(section.template());
+    List<NarrativePart> parts = new ArrayList<>();
     for (ReportQuestion question : section.questions()) {
       if (repeatsANo(question)) {
         continue;
@@ -137,7 +153,7 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
       note.add(from);
     }
     if (text.edited() && edit != null) {
-      note.add(updated ? "Updated by the author" : "Edited " + day(edit));
+      note.add(updated ? AuthorsWords.UPDATED : AuthorsWords.edited(edit));
     } else if (present) {
       material
           .lastCheck(section.id())

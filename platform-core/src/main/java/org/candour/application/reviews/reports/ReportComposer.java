@@ -49,10 +49,7 @@ final class ReportComposer {
     this.sections = sections;
     this.actions = actions;
     for (ReportSection section : sections) {
-      NarrativeReader reader = new NarrativeReader(material, section);
-      List<NarrativePart> parts = new ArrayList<>(reader.statements());
-      parts.addAll(reader.text());
-      narrative.put(section.id(), parts);
+      narrative.put(section.id(), new ArrayList<>(new NarrativeReader(material, section).parts()));
     }
   }
 
@@ -126,9 +123,9 @@ final class ReportComposer {
                               .filter(question -> material.means(question, Meaning.REASONS))
                               .isPresent())
               .toList();
-      boolean addedTo = parts.stream().anyMatch(NarrativePart::isPlain);
+      boolean addedTo = parts.stream().anyMatch(NarrativePart::isLoose);
       if (material.isPlain()) {
-        rows.addAll(withAdditions(reasons, section));
+        rows.addAll(reasonsOnPageOne(reasons, section));
       } else if (!reasons.isEmpty() && !addedTo && NarrativePart.fitSummary(reasons)) {
         parts.removeAll(reasons);
         withReasonsMoved.add(section.id());
@@ -151,12 +148,15 @@ final class ReportComposer {
   }
 
   /**
-   * Returns the reasons and what the author has added to them, or as much as page 1 has room for.
+   * Returns what stands under the reasons, or as much as page 1 has room for. If nothing does, the
+   * author's own text has taken their place.
    */
-  private List<Passage.Labelled.Row> withAdditions(
+  private List<Passage.Labelled.Row> reasonsOnPageOne(
       List<NarrativePart> reasons, ReportSection section) {
-    List<NarrativePart> all = new ArrayList<>(reasons);
-    narrativeOf(section).stream().filter(NarrativePart::isPlain).forEach(all::add);
+    List<NarrativePart> all =
+        reasons.isEmpty()
+            ? narrativeOf(section).stream().filter(NarrativePart::isLoose).toList()
+            : reasons;
     if (all.isEmpty()) {
       return List.of();
     }
@@ -187,7 +187,9 @@ final class ReportComposer {
     Optional<Field> question =
         Optional.of(Field.ofPersonal("_own", "", FieldKind.NARRATIVE).meaning(meaning));
     return parts.stream()
-        .map(part -> part.isPlain() ? NarrativePart.own(question, "", part.passages()) : part)
+        .map(
+            part ->
+                part.isLoose() ? NarrativePart.own(question, part.note(), part.passages()) : part)
         .toList();
   }
 
@@ -232,7 +234,7 @@ final class ReportComposer {
                 Passage.Labelled.Row.asked(
                     label,
                     new Passage.Words("The answer is in section " + section.number() + "."))));
-      } else if (isAskedAtDecision(id)
+      } else if (material.isAskedAtDecision(id)
           && parts.stream().allMatch(part -> part.agency().isEmpty())) {
         inPanel.addAll(
             material.isPlain()
@@ -269,12 +271,6 @@ final class ReportComposer {
       }
     }
     return passages;
-  }
-
-  private boolean isAskedAtDecision(String id) {
-    return material.tables().decided().stream()
-        .flatMap(step -> step.step().questions().stream())
-        .anyMatch(question -> question.field().id().equals(id));
   }
 
   private boolean hasStatementBox(ReportSection section, String id) {
@@ -367,7 +363,7 @@ final class ReportComposer {
       passages.add(new Passage.Note("The account is in the summary on page 1."));
     }
     if (section.template().shows().contains(ReportTemplate.Listing.AGENCIES)) {
-      passages.addAll(new AgencyListing(material, section.boxes()).passages());
+      passages.addAll(new AgencyListing(material, section).passages());
     }
     passages.addAll(
         listing.leading(

@@ -105,6 +105,12 @@ record ReportMaterial(
     return subjects.meanings().of(question) == meaning;
   }
 
+  boolean isAskedAtDecision(String id) {
+    return tables.decided().stream()
+        .flatMap(step -> step.step().questions().stream())
+        .anyMatch(question -> question.field().id().equals(id));
+  }
+
   /** Returns an answer with its source, and for each subject if they differ. */
   PaperAnswer cite(ReviewAnswer answer) {
     return PaperAnswer.of(answer, record.answers().attribution(answer))

@@ -12,14 +12,17 @@ import org.candour.domain.time.LondonTime;
  * @param subtitle its recipient and references
  * @param summary the decision and the summary; empty for a version submitted before layout 5
  * @param signOff who signed it off, by the name that they had then
- * @param earlier the sign-offs of the sent versions that it replaces
+ * @param earlier the sent versions that it replaces
  */
 public record ReportOpening(
     String subtitle,
     List<Passage> summary,
     Optional<ReportView.Act> signOff,
-    List<ReportView.Act> earlier) {
+    List<Replaced> earlier) {
   static final String DRAFT = "Draft: not signed off";
+
+  /** A signed version, by its number. */
+  public record Replaced(int number, ReportView.Act signOff) {}
 
   public ReportOpening {
     summary = List.copyOf(summary);
@@ -43,10 +46,13 @@ public record ReportOpening(
                         + ".")
             .orElse(DRAFT);
     List<Passage> signatures = new ArrayList<>(List.of(new Passage.Words(sentence)));
-    for (ReportView.Act act : earlier) {
+    for (Replaced version : earlier) {
+      ReportView.Act act = version.signOff();
       signatures.add(
           new Passage.Words(
-              "It replaces the version that "
+              "It replaces version "
+                  + version.number()
+                  + ", which "
                   + act.name()
                   + " signed off on "
                   + LondonTime.format(LondonTime.dayOf(act.at()))

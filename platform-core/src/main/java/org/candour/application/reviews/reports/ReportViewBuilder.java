@@ -166,14 +166,17 @@ record ReportViewBuilder(
   }
 
   /** Returns the sign-offs of the versions that were sent before this one. */
-  private List<ReportView.Act> earlierSignOffs(
+  private List<ReportOpening.Replaced> earlierSignOffs(
       CaseView view, ReviewStatus review, ReportStatus status) {
     long fixed = status.fixedVersion().map(JournalEntry::sequence).orElse(Long.MAX_VALUE);
     List<JournalEntry> before =
         view.history().stream().filter(entry -> entry.sequence() < fixed).toList();
     return SignedVersion.all(review, before).stream()
         .filter(version -> ReportLayout.isPlain(status) && version.sent().isPresent())
-        .map(version -> signature(view, status, version.signOff()))
+        .map(
+            version ->
+                new ReportOpening.Replaced(
+                    version.number(), signature(view, status, version.signOff())))
         .toList();
   }
 

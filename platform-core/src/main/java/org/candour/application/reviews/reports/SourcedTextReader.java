@@ -92,6 +92,34 @@ final class SourcedTextReader {
     return parts;
   }
 
+  /**
+   * Splits a box that names no source into runs of its recorded words and of additions. Empty if
+   * the recorded words have themselves been changed.
+   */
+  Optional<List<Run>> additionsTo(ReportBox box) {
+    String text = restricted.withholdFrom(box.text());
+    if (box.isCopy(text)) {
+      return Optional.of(text.isEmpty() ? List.of() : List.of(new Run(box.text(), false)));
+    }
+    List<Run> runs = new ArrayList<>();
+    String unread = letters(box.recorded());
+    for (String paragraph : paragraphs(text)) {
+      String letters = letters(paragraph);
+      boolean added = letters.isEmpty() || !unread.startsWith(letters);
+      unread = added ? unread : unread.substring(letters.length());
+      int last = runs.size() - 1;
+      if (last >= 0 && runs.get(last).added() == added) {
+        runs.set(last, new Run(runs.get(last).markdown() + "\n\n" + paragraph, added));
+      } else {
+        runs.add(new Run(paragraph, added));
+      }
+    }
+    return unread.isEmpty() ? Optional.of(runs) : Optional.empty();
+  }
+
+  /** Neighbouring paragraphs that are all the record's, or all added by the author. */
+  record Run(String markdown, boolean added) {}
+
   /** Returns a text without the copies of some answers, and without their drafted subheading. */
   String without(String markdown, Map<ReviewAnswer, String> removed) {
     List<String> paragraphs = paragraphs(markdown);

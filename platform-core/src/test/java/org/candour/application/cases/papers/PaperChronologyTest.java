@@ -128,6 +128,11 @@ class PaperChronologyTest {
         .containsExactly(
             List.of("29 Dec 2026", "Police", "A visit.", ""),
             List.of("30 Dec 2026\nDay of the death", "", "The incident", ""));
+    var sameDay = List.of(event("Police", "2026-12-30", ""), event("School", "2026-12-30", ""));
+    assertThat(about(died).withDaysMarked("Events", sameDay).rows())
+        .extracting(row -> row.get(0))
+        .hasSize(2)
+        .containsOnly("30 Dec 2026\nDay of the incident\nDay of the death");
   }
 
   @Test

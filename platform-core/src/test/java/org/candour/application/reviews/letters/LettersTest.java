@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.CommandOptions;
@@ -81,6 +82,23 @@ class LettersTest {
       assertFalse(letter.contains("It was serious."), letter);
       assertFalse(letter.contains("A fall."), letter);
     }
+  }
+
+  @Test
+  void to_a_referrer_greets_them_by_name_if_the_referral_gives_one(TestStore db) {
+    DecidedCase unnamed = decided(db);
+    PanelFixture at = unnamed.at();
+    String named = at.refer("manager", Commands.referPublicly("A fall."));
+
+    assertThat(letter(unnamed, "manager", LetterKind.REFERRER, "").orElseThrow())
+        .contains("Dear colleague,", "Yours faithfully,");
+    assertThat(
+            casework(at)
+                .letters()
+                .write(at.user("manager"), named, "review-1", LetterKind.REFERRER, "")
+                .orElseThrow()
+                .toString())
+        .contains("Dear Jo Penn,", "Yours sincerely,");
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.candour.application.common.command.ReportCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.tasks.PlanTasks;
 import org.candour.persistence.OnDatabase;
@@ -94,6 +95,99 @@ class ReportAdoptionTest {
                     LondonTime.dayOf(at.decided().at().now()).plusDays(9)))));
     assertThat(tasks()).isZero();
     assertThat(at.view("manager").review().with(List.of()).isFinished()).isTrue();
+  }
+
+  private ActionPlan plan() {
+    return at.caseView().assessment().plan();
+  }
+
+  private void signWith(String... items) {
+    list(items);
+    assertThat(at.signOff().outdated()).isFalse();
+  }
+
+  private void agreeActionFor(String recommendation) {
+    var action =
+        new ActionCommand.AgreeActions.Agreed(
+            "Do it.",
+            "police",
+            Optional.empty(),
+            LondonTime.dayOf(at.decided().at().now()).plusDays(9));
+    at.onCase(
+        "manager",
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.of(recommendation),
+            Optional.empty(),
+            List.of(action)));
+  }
+
+  @Test
+  void rewords_one_that_was_corrected_wherever_it_is_now_listed(TestStore db) {
+    at = ReportFixture.on(db);
+    String misspelt = "Schools should escalte closed referrals.";
+    signWith(misspelt, AUDIT);
+    agreeActionFor("recommendation-1");
+    at.onCase(
+        "manager",
+        new ActionCommand.AnswerRecommendation(
+            "recommendation-1", Response.ACCEPTED, Optional.empty(), Optional.empty()));
+
+    for (String words : List.of("Schools should escalate closed referrals.", misspelt)) {
+      signWith(AUDIT, words);
+
+      assertThat(plan().latestWordings())
+          .extracting(made -> made.text().displayText())
+          .containsExactly(AUDIT, words);
+      var latest = plan().latestWordings().get(1);
+      assertThat(plan().response(latest)).contains(Response.ACCEPTED);
+      assertThat(plan().actionsFor(Optional.of(latest.recommendation()))).hasSize(1);
+    }
+  }
+
+  @Test
+  void supersedes_one_that_has_left_the_report_and_keeps_its_actions(TestStore db) {
+    at = ReportFixture.on(db);
+    String train = "The council should train foster carers.";
+    signWith(AUDIT, train);
+    agreeActionFor("recommendation-1");
+
+    signWith(SHARE);
+
+    assertThat(plan().latestWordings())
+        .extracting(ActionPlan.Recommendation::isSuperseded)
+        .containsExactly(true, true, false);
+    assertThat(plan().actionsFor(Optional.of("recommendation-1"))).hasSize(1);
+
+    signWith(SHARE, train);
+
+    assertThat(plan().unanswered())
+        .extracting(made -> made.text().displayText())
+        .containsExactly(SHARE, train);
+  }
+
+  @Test
+  void follows_one_that_was_adopted_by_its_number(TestStore db) {
+    at = ReportFixture.on(db);
+    at.onCase(
+        "manager",
+        new FamilyCommand.AddRelative(
+            Map.of(
+                "name",
+                new Value.Text("Zinnia Quarrender"),
+                "relationship",
+                new Value.Choice("sister"))));
+    String corrected = "The school should support Zinnia Quarrender.";
+    signWith(AUDIT, "The school should suport Zinnia Quarrender.");
+    signWith(AUDIT, corrected);
+    signWith(corrected, AUDIT);
+
+    assertThat(plan().unanswered())
+        .extracting(made -> ReportView.wordsOf(at.caseView(), made).displayText())
+        .containsExactly(AUDIT, corrected);
+    assertThat(plan().unanswered().get(1).text().displayText()).startsWith("See recommendation 1");
+    assertThat(adopted().toString()).doesNotContain("Zinnia");
   }
 
   @Test

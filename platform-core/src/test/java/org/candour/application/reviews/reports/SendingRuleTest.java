@@ -20,6 +20,7 @@ import org.candour.application.common.command.CorrectionCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.meetings.files.AttachmentService;
+import org.candour.application.reviews.letters.LetterKind;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Passage;
 import org.candour.domain.criteria.Value;
@@ -160,6 +161,42 @@ class SendingRuleTest {
   }
 
   @Test
+  void again_after_a_correction_has_a_task_and_a_letter_that_says_so(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+    done(send(at, NOW));
+    assertThat(tasks(at)).isEmpty();
+    assertThat(coveringLetter(at)).doesNotContain("replaces");
+    long revision = at.view("manager").status().revision("analysis");
+    done(at.save("manager", "analysis", "Changed.", revision));
+    at.signOff();
+
+    assertThat(at.caseView().tasks())
+        .filteredOn(visible -> visible.task().step().equals(STEP))
+        .singleElement()
+        .satisfies(
+            visible -> {
+              assertThat(visible.task().name()).isEqualTo("Send the corrected outcome report");
+              assertThat(visible.task().owner().isBusinessUnit()).isTrue();
+              assertThat(visible.task().isTarget()).isTrue();
+            });
+    String replaces = "It replaces the report that we sent on 19 January 2026.";
+    assertThat(coveringLetter(at)).contains(replaces);
+
+    done(send(at, NOW));
+    assertThat(tasks(at)).isEmpty();
+    assertThat(coveringLetter(at)).contains(replaces);
+  }
+
+  private static String coveringLetter(ReportFixture at) {
+    return at.casework()
+        .letters()
+        .write(at.user("manager"), at.decided().reference(), REVIEW, LetterKind.NATIONAL, "")
+        .orElseThrow()
+        .toString();
+  }
+
+  @Test
   void leaves_each_signed_version_to_be_downloaded_as_it_was(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     at.signOff();
@@ -183,7 +220,7 @@ class SendingRuleTest {
     assertThat(version(at, "manager", 2).orElseThrow().toString())
         .contains(
             "A later account.",
-            "It replaces the version that director signed off on 19 January 2026.");
+            "It replaces version 1, which director signed off on 19 January 2026.");
     assertThat(at.view("manager").signedVersions())
         .extracting(signed -> signed.sent().isPresent())
         .containsExactly(true, false);

@@ -1,0 +1,75 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.fixture.Commands.NOW;
+import static org.candour.deploy.fixture.Commands.REVIEW;
+import static org.candour.deploy.fixture.Commands.done;
+import static org.candour.deploy.fixture.Values.user;
+
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.deploy.RenderedPages;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormView;
+import org.candour.web.reviews.reports.ReportPage;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("A report that is about to be sent")
+class ReportToSendTest {
+  private static final TenantUser UNIT = user("dudley", "angela-dunn");
+  private static final String WARNING = "Check the decision before you send this report.";
+
+  @AutoClose private static final DemoFixture demo = DemoFixture.withPeople("dudley");
+
+  private static ReportView report(String reference) {
+    return demo.casework.reports().view(UNIT, reference, REVIEW).orElseThrow();
+  }
+
+  private static String page(String reference) {
+    ReportView report = report(reference);
+    return RenderedPages.render(
+        "reports/report.vm",
+        Page.of(report.caseView().caller(), MenuSection.BUSINESS, "Report"),
+        ReportPage.of(report, FormView.empty()));
+  }
+
+  @Test
+  void has_a_warning_once_its_decision_is_in_doubt() {
+    String reference = demo.runUntil(UNIT.partnership(), "Maisie Dunmore", line -> false);
+    var signOff =
+        new ReportCommand.SignOffReport(REVIEW, report(reference).submission().orElseThrow());
+    done(demo.casework.reports().execute(user("dudley", "marie-lennox"), reference, signOff, NOW));
+    assertThat(page(reference)).contains("Send the report").doesNotContain(WARNING);
+
+    var sitting =
+        demo.view(UNIT, reference).history().stream()
+            .flatMap(entry -> entry.event().basedOnSitting().stream())
+            .findFirst()
+            .orElseThrow();
+    long arrival =
+        demo
+            .casework
+            .meetings()
+            .view(UNIT, sitting.body(), sitting.meeting())
+            .orElseThrow()
+            .history()
+            .stream()
+            .filter(entry -> entry.event().toString().matches("Arrived.*jo-stanton.*"))
+            .findFirst()
+            .orElseThrow()
+            .sequence();
+    demo.atMeeting(
+        UNIT, sitting.body(), sitting.meeting(), new AttendanceCommand.CorrectAttendance(arrival));
+
+    assertThat(page(reference))
+        .containsSubsequence(
+            "Send the report", WARNING, "/steps#again", "Record that the report was sent");
+  }
+}
