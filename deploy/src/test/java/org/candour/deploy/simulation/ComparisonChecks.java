@@ -81,7 +81,11 @@ record ComparisonChecks(World world, Reading reading) {
 
   private static void bar(StackedBars bars, StackedBars.Bar bar, Reading all) {
     boolean byType = bars.axis().equals("Share of time limits");
-    Reading reading = byType ? all.ofType(bar.detail()) : all;
+    String[] detail = bar.detail().split(", (?=\\d+ still overdue$)", -1);
+    Reading reading = byType ? all.ofType(detail[0]) : all;
+    if (byType && detail.length > 1) {
+      cell("Still overdue at the end", detail[1].replaceAll("\\D", ""), reading);
+    }
     long total = Math.round(bar.parts().stream().mapToDouble(StackedBars.Part::value).sum());
     if (!byType) {
       reading.expectEqual(bar.detail(), bar.detail().replaceAll("\\D", ""), total);

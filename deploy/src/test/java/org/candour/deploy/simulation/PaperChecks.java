@@ -56,7 +56,9 @@ record PaperChecks(World world, Reading reading) {
   private Stream<String> bars(String name, String heading) {
     return switch (name) {
       case "Timeliness" ->
-          Reading.frequencies(reading.ofTypeIn(heading).timeliness()).entrySet().stream()
+          Reading.frequencies(reading.ofTypeIn(Phrase.inDigits(heading)).timeliness())
+              .entrySet()
+              .stream()
               .map(each -> each.getKey() + " " + each.getValue());
       case "Actions completed" ->
           reading.actions().map(this::owner).distinct().flatMap(this::completedBy);

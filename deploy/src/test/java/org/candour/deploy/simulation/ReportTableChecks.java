@@ -252,7 +252,7 @@ record ReportTableChecks(
                         .map(result -> measured.size() == 1 ? result : type + ": " + result)));
     Map<String, Long> onTime = types(Measure.ON_TIME);
     return byType(
-        headline,
+        Phrase.inDigits(headline),
         SHARE,
         types(Measure.ON_TIME, Measure.LATE).entrySet().stream()
             .map(type -> onTime.getOrDefault(type.getKey(), 0L) + " of " + type.getValue()));

@@ -136,7 +136,9 @@ public record ScrutinyHomePage(
         timeliness.isEmpty()
             ? ""
             : "In the last 12 months, "
-                + String.join(". ", timeliness.stream().map(PolicyWords.Share::sentence).toList())
+                + Sentence.uncapitalise(
+                    String.join(
+                        ". ", timeliness.stream().map(PolicyWords.Share::sentence).toList()))
                 + ".",
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(workspace, task)))
             .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),

@@ -39,8 +39,8 @@ class ScrutinyHomePageTest {
                     Map.of(new LateCounts.Key(Kind.REVIEW, Standing.OVERDUE, true), 1L)));
     List<Share> shares =
         List.of(
-            new Share("Child", 2, 3, "within 15 days"),
-            new Share("Adult", 1, 1, "within 3 months"));
+            new Share("Adult", 1, 1, "referral was considered within 3 months"),
+            new Share("Child", 2, 3, "were completed within 15 days"));
 
     ScrutinyHomePage page =
         ScrutinyHomePage.of(
@@ -53,7 +53,7 @@ class ScrutinyHomePageTest {
         .containsSubsequence(
             "cd-scrutiny-card",
             "4 reviews are overdue.",
-            "In the last 12 months, 2 of 3 within 15 days. 1 of 1 within 3 months.",
+            "In the last 12 months, the only referral was considered within 3 months. 2 of 3 were completed within 15 days.",
             "cd-scrutiny-card\"",
             "1 review has an overdue task.")
         .doesNotContain("5 reviews", "more review");
