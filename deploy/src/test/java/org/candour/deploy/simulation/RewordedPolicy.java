@@ -49,6 +49,7 @@ final class RewordedPolicy {
           "declare first",
           "duties",
           "facts",
+          "labels",
           "ladders",
           "must contain",
           "occasions",
