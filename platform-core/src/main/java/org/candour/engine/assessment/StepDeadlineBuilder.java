@@ -105,7 +105,7 @@ record StepDeadlineBuilder(
     }
     leadTimes.of(status.step().id(), about).forEach(opening -> all.add(opened(status, opening)));
     escalationDeadlines.of(status).ifPresent(all::add);
-    // An agency's own date stands in for each of the step's limits.
+    // The date that an agency was given replaces each of the step's limits.
     return kept.isEmpty() ? all : all.stream().distinct().toList();
   }
 

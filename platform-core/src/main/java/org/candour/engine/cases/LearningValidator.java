@@ -57,8 +57,8 @@ record LearningValidator(
   }
 
   /**
-   * Whoever could record a finding may reword it. Once it is shared, that is only the business
-   * unit, which chose the words that the whole partnership reads.
+   * Anyone who can record a finding can reword it. Only the business unit can reword a shared
+   * finding, because the whole partnership reads it.
    */
   void validateRewording(
       LearningEvent.FindingRecorded finding, CorrectionEvent.Corrected correction) {

@@ -190,7 +190,7 @@ record OwedTaskReader(CaseFile caseFile, Assessment assessment, List<KnownEntry>
         Task.Rank.FIRST);
   }
 
-  /** Whoever made the decision owes the answer, even if the business unit will record it. */
+  /** The decision maker must answer, even if the business unit will record the answer. */
   private Task owedAnswer(Task task, Timing timing) {
     Challenge challenge =
         Challenges.in(caseFile, assessment).open().stream()

@@ -148,8 +148,8 @@ final class ReportComposer {
   }
 
   /**
-   * Returns what stands under the reasons, or as much as page 1 has room for. If nothing does, the
-   * author's own text has taken their place.
+   * Returns the text under the reasons, or as much as page 1 has room for. If there is none, it
+   * returns the text that the author wrote instead.
    */
   private List<Passage.Labelled.Row> reasonsOnPageOne(
       List<NarrativePart> reasons, ReportSection section) {
