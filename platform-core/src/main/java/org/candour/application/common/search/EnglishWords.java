@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.lucene.analysis.Analyzer;
 import org.apache.lucene.analysis.CharArraySet;
 import org.apache.lucene.analysis.TokenStream;
@@ -22,7 +24,9 @@ import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
  * <p>A query is split like any other text, so no character in it has a special meaning.
  */
 public final class EnglishWords {
-  public static final Analyzer ANALYZER = analyzer();
+  private static final CharArraySet COMMONEST = commonest();
+
+  public static final Analyzer ANALYZER = new EnglishAnalyzer(COMMONEST);
 
   private static final Analyzer KEEPING_ALL = new EnglishAnalyzer(CharArraySet.EMPTY_SET);
 
@@ -36,7 +40,7 @@ public final class EnglishWords {
     return split(text, ANALYZER);
   }
 
-  private static List<Word> split(String text, Analyzer analyzer) {
+  static List<Word> split(String text, Analyzer analyzer) {
     List<Word> words = new ArrayList<>();
     try (TokenStream tokens = analyzer.tokenStream("", text)) {
       CharTermAttribute stem = tokens.addAttribute(CharTermAttribute.class);
@@ -57,24 +61,27 @@ public final class EnglishWords {
     return in(text).stream().map(Word::stem).distinct().toList();
   }
 
-  /** Pairs each word with the next, however common. That tells "sign in" from "sign off". */
-  static List<String> pairs(String text) {
+  /** Returns a text in its own words. */
+  public static Wording wording(String text) {
     List<Word> words = in(text);
     List<Word> all = split(text, KEEPING_ALL);
-    List<String> pairs = new ArrayList<>();
-    for (int i = 0; i + 1 < all.size(); i++) {
-      if (words.contains(all.get(i))) {
-        pairs.add(all.get(i).stem() + " " + all.get(i + 1).stem());
-      }
-    }
-    return pairs;
+    return Wording.of(
+        all.stream().map(Word::stem).toList(), position -> words.contains(all.get(position)));
+  }
+
+  /** Returns the stems of the words that are left out. */
+  static Set<String> commonestStems() {
+    return COMMONEST.stream()
+        .flatMap(word -> split(String.valueOf((char[]) word), KEEPING_ALL).stream())
+        .map(Word::stem)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Snowball's stop words include "should" and "were", which nearly every finding has. */
-  private static Analyzer analyzer() {
+  private static CharArraySet commonest() {
     try (InputStream words = SnowballFilter.class.getResourceAsStream("english_stop.txt")) {
-      return new EnglishAnalyzer(
-          WordlistLoader.getSnowballWordSet(Objects.requireNonNull(words), StandardCharsets.UTF_8));
+      return WordlistLoader.getSnowballWordSet(
+          Objects.requireNonNull(words), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -43,8 +43,8 @@ public final class SectionIndex {
   private static final float EVERY_WORD = 3f;
   private static final float SAME_PAIR = 2f;
 
-  /** Keeps a query well within Lucene's limit of 1,024 clauses. */
-  private static final int MAX_WORDS = 100;
+  /** Keeps a query of two wordings within Lucene's limit of 1,024 clauses. */
+  private static final int MAX_WORDS = 60;
 
   private final IndexSearcher searcher;
 
@@ -81,32 +81,38 @@ public final class SectionIndex {
     fields.add(new TextField(TITLE, section.title(), Field.Store.NO));
     fields.add(new TextField(HEADING, section.heading(), Field.Store.NO));
     fields.add(new TextField(TEXT, section.text(), Field.Store.NO));
-    for (String pair : EnglishWords.pairs(section.heading())) {
+    for (String pair : EnglishWords.wording(section.heading()).pairs()) {
       fields.add(new StringField(HEADING_PAIRS, pair, Field.Store.NO));
     }
     return fields;
   }
 
-  /** Returns the positions of the sections that best match a question, best first. */
-  public List<Integer> rank(String question, int limit) {
+  /**
+   * Returns the positions of the sections that best match a question, best first. A section gets
+   * the score of the wording that suits it better, so a synonym never hides what was typed.
+   */
+  public List<Integer> rank(Wording typed, Wording reworded, int limit) {
+    Query either = new DisjunctionMaxQuery(List.of(query(typed), query(reworded)), 0);
+    try {
+      return Stream.of(searcher.search(either, limit).scoreDocs).map(hit -> hit.doc).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Query query(Wording question) {
     BooleanQuery.Builder anyWord = new BooleanQuery.Builder();
     BooleanQuery.Builder everyWord = new BooleanQuery.Builder();
-    for (String stem : EnglishWords.stems(question).stream().limit(MAX_WORDS).toList()) {
+    for (String stem : question.stems().stream().limit(MAX_WORDS).toList()) {
       Query word = inAnyField(stem);
       anyWord.add(word, Occur.SHOULD);
       everyWord.add(word, Occur.FILTER);
     }
     anyWord.add(bonus(everyWord.build(), EVERY_WORD), Occur.SHOULD);
-    for (String pair : EnglishWords.pairs(question).stream().limit(MAX_WORDS).toList()) {
+    for (String pair : question.pairs().stream().limit(MAX_WORDS).toList()) {
       anyWord.add(bonus(new TermQuery(new Term(HEADING_PAIRS, pair)), SAME_PAIR), Occur.SHOULD);
     }
-    try {
-      return Stream.of(searcher.search(anyWord.build(), limit).scoreDocs)
-          .map(hit -> hit.doc)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return anyWord.build();
   }
 
   private static Query bonus(Query condition, float score) {
