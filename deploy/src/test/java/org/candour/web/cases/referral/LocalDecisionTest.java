@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.fixture.Commands.NOW;
 import static org.candour.deploy.fixture.Commands.done;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DecisionCommand;
 import org.candour.application.common.command.Outcome;
@@ -109,6 +113,26 @@ class LocalDecisionTest {
         .filteredOn(
             entry -> !entry.cells().get(ReviewLog.COLUMNS.indexOf("Full review")).equals("No"))
         .hasSize(1);
+  }
+
+  @Test
+  void opens_the_decided_review_through_the_api_without_an_agency() {
+    done(decide("hold", true, Optional.empty()));
+    desk.onCase(
+        desk.user("dee"),
+        reference,
+        new DecisionCommand.Endorse("review-1", "agree", "yes", Map.of()));
+
+    JsonRequest json =
+        JsonRequest.of(
+            JsonNodeFactory.instance.objectNode().put("do", "open-review").put("type", "full"));
+    CaseCommand command = CaseCommandParser.read(json, desk.view(mo, reference).framework());
+    json.validate();
+    desk.onCase(mo, reference, command);
+
+    assertThat(desk.view(mo, reference).assessment().reviews())
+        .extracting(review -> review.type().id())
+        .containsExactly("local", "full");
   }
 
   @Test
