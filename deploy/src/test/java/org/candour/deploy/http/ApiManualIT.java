@@ -33,7 +33,9 @@ class ApiManualIT extends AbstractHttpTestCase {
 
   @Test
   void the_tutorial_reaches_a_decision_and_can_be_repeated() throws Exception {
-    List<Example> tutorial = examplesIn("docs/tutorial.md");
+    List<Example> tutorial = new ArrayList<>(examplesIn("docs/tutorial.md"));
+    // The tutorial sends its reader to the README's first example for a token.
+    tutorial.add(0, examplesIn("README.md").get(0));
     run(tutorial);
     run(tutorial);
   }
