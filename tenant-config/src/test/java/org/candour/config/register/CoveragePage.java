@@ -18,21 +18,25 @@ final class CoveragePage {
       """
       # Coverage of the source documents
 
-      The four bundled frameworks are based on their partnerships' own documents. This page counts the rules in those
-      documents by what Candour does with them. [`rules.csv`](../src/test/resources/register/rules.csv) says what each rule asks.
+      The four bundled frameworks are based on their partnerships' own documents. This page shows how many of the rules in
+      those documents Candour enforces, and what it does with the others. [`rules.csv`](../src/test/resources/register/rules.csv) says what each rule asks.
+      Each rule is in one of five states:
 
       - **Enforced:** Candour refuses or flags a breach, or calculates what the rule asks.
-      - **Recorded:** Candour asks for what the rule wants, or takes it from the record, and keeps it. It cannot tell whether
+      - **Recorded:** Candour keeps the information that the rule requires, from a form or from the record. It cannot tell whether
         an answer is true or good enough.
       - **Guidance:** Candour shows the rule beside the work, and records nothing about it.
       - **Background:** the rule only informs, so there is nothing to do.
-      - **Remains:** Candour does not do all that the rule asks. Each is listed with the reason.
+      - **Remains:** Candour does not do all that the rule asks. These rules are listed below, each with the reason.
 
-      [`evidence.csv`](../src/test/resources/register/evidence.csv) gives each rule's state. It names the tests of each enforced or recorded rule, and the steps
-      that show each piece of guidance. The build checks that they exist, and [proves each enforced rule](changing.md#proving-that-a-rule-is-enforced):
-      when the rule is loosened, a verdict, date, status or reader in its named test must change. One loosening is enough, so
-      a rule with several clauses may have only one proved. Whether the tests do justice to the rule is a judgement, and the
-      partnerships have not confirmed it. After changing that file, run `RuleEvidenceTest` and copy `target/coverage.md` over this page.
+      [`evidence.csv`](../src/test/resources/register/evidence.csv) gives each rule's state. It names the tests of each enforced or
+      recorded rule, and the steps that show each piece of guidance. The build checks that those tests and steps exist.
+
+      The build also [proves each enforced rule](changing.md#proving-that-a-rule-is-enforced). It loosens the rule, and checks that a verdict,
+      date, status or reader changes in the rule's test. One such change is enough, so a rule with several clauses may have only one clause
+      proved. Whether the tests capture all that a rule means is a judgement, which the partnerships have not confirmed.
+
+      If you change `evidence.csv`, run `RuleEvidenceTest` and copy `target/coverage.md` over this page.
 
       """;
 
