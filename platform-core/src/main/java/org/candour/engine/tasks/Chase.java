@@ -2,6 +2,7 @@ package org.candour.engine.tasks;
 
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -19,6 +20,8 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -78,7 +81,8 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
     return code(ReviewType.OF_CASE, action.action(), action.agency());
   }
 
-  private static String code(String review, String step, String agency) {
+  /** Returns the code under which the chases of an agency's work at a step are kept. */
+  public static String code(String review, String step, String agency) {
     return Task.code(review, step, new Owner.OfAgency(agency, "").code());
   }
 
@@ -104,6 +108,23 @@ public record Chase(LocalDate day, String by, boolean called, Optional<LocalDate
   /** A reminder leaves a promise standing. A call replaces it, or takes it back. */
   private Chase then(Chase later) {
     return later.called ? later : new Chase(later.day, later.by, false, promised);
+  }
+
+  /**
+   * Returns the date by which a task has been promised, until that date passes. Work that is asked
+   * for again keeps its code, but not the promises of the earlier request.
+   */
+  public static Optional<LocalDate> promiseFor(
+      String code, CaseFile caseFile, Assessment whole, List<Task> tasks, LocalDate today) {
+    return Optional.ofNullable(in(caseFile.journal(), whole.plan()).get(code))
+        .filter(last -> last.awaitsPromise(today))
+        .filter(
+            last ->
+                tasks.stream()
+                    .anyMatch(
+                        task ->
+                            task.code().equals(code) && !last.day.isBefore(task.timing().since())))
+        .flatMap(Chase::promised);
   }
 
   /** Whether a date was promised, and has yet to pass. */

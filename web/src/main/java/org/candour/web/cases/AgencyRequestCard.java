@@ -94,7 +94,11 @@ public record AgencyRequestCard(
             .map(
                 day ->
                     overdue
-                        ? "It was due on " + CaseDates.full(day, today) + ". Please send it today."
+                        ? "It was due on "
+                            + CaseDates.full(day, today)
+                            + ". Please send it "
+                            + whenLate(request, today)
+                            + "."
                         : CaseDates.full(day, today))
             .orElse(""),
         overdue,
@@ -109,6 +113,14 @@ public record AgencyRequestCard(
             .map(answer -> href + "?nil=" + Urls.encode(answer.id()))
             .orElse(""),
         RequestOptions.of(request));
+  }
+
+  /** Says when a late return is wanted, as its reminder does. */
+  private static String whenLate(ReturnView request, LocalDate today) {
+    return request
+        .promised()
+        .map(day -> "by " + CaseDates.full(day, today) + ", as promised")
+        .orElse("today");
   }
 
   private static String deadline(Instant dueBefore, LocalDate today) {

@@ -8,12 +8,15 @@ import static org.candour.deploy.fixture.Values.user;
 
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CorrectionCommand;
@@ -38,6 +41,7 @@ import org.candour.domain.journal.LogEvent;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.tasks.Chase;
 import org.candour.engine.tasks.Task;
+import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -200,6 +204,40 @@ class WaitingTest {
     for (WaitingItem item : late) {
       assertThat(reminderOf(item)).contains("it today").doesNotContain("as promised");
     }
+  }
+
+  @Test
+  void the_request_card_and_letter_ask_for_a_late_return_by_the_date_in_its_reminder() {
+    demo.waitDays(30);
+    WaitingItem item =
+        first(
+            each ->
+                each.task().kind() == Task.Kind.RETURN
+                    && each.row().overdue()
+                    && each.contact().isPresent());
+    assertThat(cardAndLetter(item)).allMatch(text -> text.contains("send it today."));
+
+    LocalDate promised = demo.today().plusDays(1);
+    done(run(call("Tomorrow.", promised, item)));
+    String day = promised.format(DateTimeFormatter.ofPattern("d MMMM", Locale.UK));
+    assertThat(cardAndLetter(item))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .containsPattern("send it by [^.]*" + day + "[^.]*, as promised\\.")
+                    .doesNotContain("it today", "Tomorrow."));
+
+    demo.waitDays(2);
+    assertThat(cardAndLetter(item)).allMatch(text -> text.contains("send it today."));
+  }
+
+  private List<String> cardAndLetter(WaitingItem item) {
+    var contact = new TenantUser(GRACE.partnership(), item.contact().orElseThrow().person());
+    ReturnLocator owed =
+        AgencyRequestCard.outstanding(demo.view(contact, item.row().reference())).get(0);
+    return List.of(
+        AgencyRequestCard.of(demo.casework.returns().view(contact, owed).orElseThrow()).toString(),
+        demo.casework.letters().request(GRACE, owed).orElseThrow().toString());
   }
 
   private String reminderOf(WaitingItem item) {

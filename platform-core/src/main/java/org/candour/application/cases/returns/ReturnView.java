@@ -1,6 +1,7 @@
 package org.candour.application.cases.returns;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,8 @@ import org.candour.engine.validation.KnownEntry;
  * @param approval the approval request, if there is one
  * @param colleagues the possible approvers; empty if no approval is required
  * @param chosen the id of the response selected in the draft
+ * @param promised the date, still to come, by which the agency has promised it. Nothing else of the
+ *     call is given, because only the business unit reads calls
  */
 public record ReturnView(
     CaseView inCase,
@@ -46,7 +49,8 @@ public record ReturnView(
     Optional<Sent> sent,
     Optional<Approval> approval,
     List<Colleague> colleagues,
-    Optional<String> chosen) {
+    Optional<String> chosen,
+    Optional<LocalDate> promised) {
   /** The key under which the selected response is saved with a draft. No question has this id. */
   public static final String CHOSEN = "@answer";
 
@@ -145,7 +149,8 @@ public record ReturnView(
         sent,
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        promised);
   }
 
   /**

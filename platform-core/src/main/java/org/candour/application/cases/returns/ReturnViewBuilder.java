@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.cases.ReturnReadCheck;
 import org.candour.application.common.journal.JournalFormat;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.returns.DraftAnswerRow;
 import org.candour.application.common.store.returns.DraftReturnRepository;
@@ -21,6 +22,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.participants.RequestMessage;
+import org.candour.engine.tasks.Chase;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
@@ -108,7 +110,10 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         entry(locator).map(known -> sent(known, status, locator)),
         approval(locator),
         needsApproval ? colleagues(locator.agency()) : List.of(),
-        chosen(locator).map(ReturnViewBuilder::option));
+        chosen(locator).map(ReturnViewBuilder::option),
+        new DerivedCase(opened.caseFile(), opened.assessment())
+            .promiseFor(
+                Chase.code(locator.review(), locator.step(), locator.agency()), request.today()));
   }
 
   private boolean appliesToCase(PathwayQuestion question) {

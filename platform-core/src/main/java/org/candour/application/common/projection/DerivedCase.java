@@ -1,11 +1,14 @@
 package org.candour.application.common.projection;
 
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.common.store.CaseProgress;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.Chase;
 import org.candour.engine.tasks.Task;
 
 /**
@@ -27,6 +30,11 @@ public record DerivedCase(CaseFile caseFile, Assessment assessment, List<Task> t
   /** Returns the tasks that decide who is emailed, which no target of the business unit changes. */
   public List<Task> tasksWithoutTargets() {
     return new CaseTasks(caseFile, assessment).withoutTargets(tasks);
+  }
+
+  /** Returns the date by which the task with this code has been promised, until it passes. */
+  public Optional<LocalDate> promiseFor(String code, LocalDate today) {
+    return Chase.promiseFor(code, caseFile, assessment, tasks, today);
   }
 
   /** Derives the rows of the reviews and tasks. */

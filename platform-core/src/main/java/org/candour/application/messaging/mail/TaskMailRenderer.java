@@ -190,10 +190,10 @@ record TaskMailRenderer(MailEnqueuer context, MailSender sender) {
       String reference,
       Function<ReviewStatus, String> name) {
     ReviewStatus review = loaded.assessment().review(task.review()).orElseThrow();
-    // Work that is asked for again keeps its code, but not the promises of the earlier request.
-    Optional<Chase> chase =
-        lastChase(loaded, task.code()).filter(last -> !last.day().isBefore(task.timing().since()));
-    MailItem item = task(kind, task, review, promised(chase), reference, name);
+    Optional<LocalDate> promised =
+        Chase.promiseFor(
+            task.code(), loaded.caseFile(), loaded.assessment(), List.of(task), context.today());
+    MailItem item = task(kind, task, review, promised, reference, name);
     return review.type().isMatter() ? item.aboutMatter(reference) : item;
   }
 

@@ -95,7 +95,12 @@ public record LetterService(QueryRunner queries) {
                 AgencyReturn.find(opened.assessment(), at.review(), at.step(), at.agency())
                     .flatMap(
                         asked ->
-                            RequestLetter.of(view, opened.caseFile(), opened.assessment(), asked)));
+                            RequestLetter.of(
+                                view,
+                                opened.caseFile(),
+                                opened.assessment(),
+                                asked,
+                                request.today())));
   }
 
   /** Returns empty while the user still has to make a required declaration. */

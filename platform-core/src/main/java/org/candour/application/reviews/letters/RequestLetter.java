@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.PersonConcerned;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.reviews.reports.DocumentNames;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.document.write.pdf.Letterhead;
@@ -32,6 +33,8 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.RequestMessage;
 import org.candour.engine.participants.ReturnPeriod;
 import org.candour.engine.progress.ReviewName;
+import org.candour.engine.tasks.Chase;
+import org.candour.engine.tasks.QuestionTasks;
 
 /**
  * The letter that puts a request to an agency that does not sign in. Unlike {@link LetterBuilder}'s
@@ -40,27 +43,45 @@ import org.candour.engine.progress.ReviewName;
  *
  * @param view the writer's view, for the reference, the policy and the signature
  * @param search the request to search again, if the agency has sent its return
+ * @param promised the date, still to come, by which the agency has promised its reply
  */
 record RequestLetter(
-    CaseView view, AgencyReturn asked, Optional<AgencyQuestion> search, AgencyDisclosure given) {
+    CaseView view,
+    AgencyReturn asked,
+    Optional<AgencyQuestion> search,
+    AgencyDisclosure given,
+    Optional<LocalDate> promised) {
 
   /** Returns empty unless the agency owes its return, or another search. */
   static Optional<RequestLetter> of(
-      CaseView view, CaseFile caseFile, Assessment whole, AgencyReturn asked) {
+      CaseView view, CaseFile caseFile, Assessment whole, AgencyReturn asked, LocalDate today) {
     if (!asked.takesQuestions()) {
       return Optional.empty();
     }
+    DerivedCase derived = new DerivedCase(caseFile, whole);
     if (asked.status().isOwed()) {
+      String code = Chase.code(asked.key().review(), asked.key().step(), asked.agency());
       return Optional.of(
           new RequestLetter(
-              view, asked, Optional.empty(), AgencyDisclosure.of(caseFile, whole, asked)));
+              view,
+              asked,
+              Optional.empty(),
+              AgencyDisclosure.of(caseFile, whole, asked),
+              derived.promiseFor(code, today)));
     }
     AgencyDisclosure given = AgencyDisclosure.of(caseFile, whole, asked);
     return AgencyQuestion.in(given.visible().journal(), whole).stream()
         .filter(question -> question.isAbout(asked.key(), asked.agency()))
         .filter(question -> question.status().isOwed() && question.asksWhetherHeld(whole))
         .reduce((earlier, later) -> later)
-        .map(question -> new RequestLetter(view, asked, Optional.of(question), given));
+        .map(
+            question ->
+                new RequestLetter(
+                    view,
+                    asked,
+                    Optional.of(question),
+                    given,
+                    derived.promiseFor(QuestionTasks.codeOf(question), today)));
   }
 
   /** Returns its name in the access log and as a file. */
@@ -130,13 +151,17 @@ record RequestLetter(
         + " is looking into this case to learn from what happened, not to apportion blame.";
   }
 
-  private static String deadline(Optional<Instant> dueBefore, LocalDate today) {
+  private String deadline(Optional<Instant> dueBefore, LocalDate today) {
     if (dueBefore.isEmpty()) {
       return "Please reply as soon as you can.";
     }
     LocalDate day = LondonTime.lastDay(dueBefore.get());
     if (day.isBefore(today)) {
-      return "Your reply was due on " + LondonTime.format(day) + ", so please send it today.";
+      return "Your reply was due on "
+          + LondonTime.format(day)
+          + promised
+              .map(date -> ". Please send it by " + LondonTime.format(date) + ", as promised.")
+              .orElse(", so please send it today.");
     }
     String time =
         dueBefore.get().equals(LondonTime.endOf(day))

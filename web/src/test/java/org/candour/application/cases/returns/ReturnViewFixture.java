@@ -37,6 +37,7 @@ public final class ReturnViewFixture {
         Optional.empty(),
         Optional.empty(),
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

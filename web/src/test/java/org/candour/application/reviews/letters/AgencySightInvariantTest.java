@@ -97,7 +97,12 @@ class AgencySightInvariantTest {
 
     Optional<String> letter() {
       CaseView view = fixture.view();
-      return RequestLetter.of(view, fixture.caseFile(), view.assessment(), owed())
+      return RequestLetter.of(
+              view,
+              fixture.caseFile(),
+              view.assessment(),
+              owed(),
+              LondonTime.dayOf(CasePageFixture.NOW))
           .map(
               letter ->
                   letter
