@@ -64,6 +64,11 @@ record ActionEntryFormatter(CaseNames names) {
               + (actionAnswered.accepted() ? " signed off" : " reopened"));
     }
     if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
+      if (answered.rewordedAs().isPresent()) {
+        return EntryText.of(
+            "Recommendation " + number(answered.recommendation()) + " reworded",
+            "Recommendation " + number(answered.rewordedAs().get()) + " has the new words.");
+      }
       return EntryText.of(
           "Recommendation "
               + number(answered.recommendation())

@@ -56,7 +56,7 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
   }
 
   private ProposalText text(ProposalEvent proposal) {
-    return ProposalText.of(proposal, proposals, view);
+    return ProposalText.inPaper(proposal, proposals, view);
   }
 
   private ProposalText text(ActionPlan.Recommendation adopted) {

@@ -21,6 +21,16 @@ import org.candour.engine.text.FrameworkNames;
  */
 public record ProposalText(String name, String text, List<String> details) {
   public static ProposalText of(ProposalEvent proposal, PlanProposals proposals, CaseView view) {
+    return of(proposal, proposals, view, "reword");
+  }
+
+  /** A pack is rebuilt whenever it is read, so it keeps the verb that sent packs have. */
+  static ProposalText inPaper(ProposalEvent proposal, PlanProposals proposals, CaseView view) {
+    return of(proposal, proposals, view, "supersede");
+  }
+
+  private static ProposalText of(
+      ProposalEvent proposal, PlanProposals proposals, CaseView view, String changes) {
     List<String> details = new ArrayList<>();
     if (proposal instanceof ProposalEvent.ActionProposed action) {
       details.add(
@@ -37,7 +47,7 @@ public record ProposalText(String name, String text, List<String> details) {
     } else if (proposal instanceof ProposalEvent.RecommendationProposed made) {
       answer(made, Recommended.HOW).ifPresent(text -> details.add("How: " + text));
       made.supersedes()
-          .ifPresent(id -> details.add("It will supersede " + Sentence.ofId(id) + "."));
+          .ifPresent(id -> details.add("It will " + changes + " " + Sentence.ofId(id) + "."));
     }
     return new ProposalText(
         proposals.nameOf(proposal), PlanProposals.textOf(proposal).displayText(), details);

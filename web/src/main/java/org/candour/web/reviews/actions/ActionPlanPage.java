@@ -161,6 +161,9 @@ public record ActionPlanPage(
   }
 
   private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
+    if (recommendation.rewordedAs().isPresent()) {
+      return new Badge(Badge.Look.REST, "Reworded");
+    }
     boolean unanswered = plan.unanswered().contains(recommendation);
     Optional<String> response =
         plan.response(recommendation).map(RecommendationAnswered.Response::label);
@@ -201,6 +204,9 @@ public record ActionPlanPage(
   }
 
   private static String reason(ActionPlan.Recommendation recommendation) {
+    if (recommendation.rewordedAs().isPresent()) {
+      return "It was reworded as " + Sentence.ofId(recommendation.rewordedAs().get()) + ".";
+    }
     return recommendation
             .answer()
             .flatMap(answer -> answer.supersededBy())

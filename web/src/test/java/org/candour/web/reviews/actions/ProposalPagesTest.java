@@ -13,6 +13,7 @@ import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProposalEvent;
@@ -214,6 +215,43 @@ class ProposalPagesTest {
             String.join(" ", text.recommendations().stream().map(ProposalText::paragraph).toList()))
         .contains("Listen. It was reworded as recommendation 3.", PlanFixture.REFUSAL)
         .doesNotContain("Superseded", "after it had been adopted");
+  }
+
+  @Test
+  void the_tab_and_the_history_tell_a_rewording_from_a_replacement() {
+    CasePageFixture scenes = PlanFixture.proposed().with(rewording());
+    assertThat(tab(scenes.view(), List.of()))
+        .contains("It will reword recommendation 1.")
+        .doesNotContainIgnoringCase("supersede");
+
+    List<JournalEvent> adoption =
+        scenes.view().proposals().adoption(rewording()::equals, Optional.empty());
+    scenes.with(
+        adoption.stream()
+            .filter(event -> !(event instanceof ProposalEvent))
+            .toArray(JournalEvent[]::new));
+    assertThat(tab(scenes.view(), List.of()))
+        .containsSubsequence("Reworded", "It was reworded as recommendation 3.")
+        .doesNotContainIgnoringCase("superseded")
+        .doesNotContain("Replaced by");
+    assertThat(history(scenes.view()))
+        .contains("Recommendation 1 reworded", "Recommendation 3 has the new words.")
+        .doesNotContain("Recommendation 1 superseded", "replaces it");
+
+    scenes.with(
+        new RecommendationAnswered(
+            "recommendation-2",
+            RecommendationAnswered.Response.SUPERSEDED,
+            Optional.of("recommendation-3"),
+            Map.of(RecommendationAnswered.REASON, new Value.Text("Merged."))));
+    assertThat(tab(scenes.view(), List.of()))
+        .contains("Superseded", "Replaced by recommendation 3. Merged.");
+    assertThat(history(scenes.view()))
+        .contains("Recommendation 2 superseded", "Recommendation 3 replaces it.");
+  }
+
+  private static String history(CaseView view) {
+    return view.history().stream().map(view.formatter()::of).toList().toString();
   }
 
   private static JournalEvent rewording() {
