@@ -6,6 +6,7 @@ import static org.candour.deploy.fixture.Commands.REVIEW;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.user;
 
+import org.candour.api.reviews.reports.ReportResponse;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
@@ -15,6 +16,7 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormView;
 import org.candour.web.reviews.reports.ReportPage;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +49,7 @@ class ReportToSendTest {
         new ReportCommand.SignOffReport(REVIEW, report(reference).submission().orElseThrow());
     done(demo.casework.reports().execute(user("dudley", "marie-lennox"), reference, signOff, NOW));
     assertThat(page(reference)).contains("Send the report").doesNotContain(WARNING);
+    assertThat(ReportResponse.of(report(reference)).decisionDoubts()).isEmpty();
 
     var sitting =
         demo.view(UNIT, reference).history().stream()
@@ -71,5 +74,8 @@ class ReportToSendTest {
     assertThat(page(reference))
         .containsSubsequence(
             "Send the report", WARNING, "/steps#again", "Record that the report was sent");
+    assertThat(ReportResponse.of(report(reference)).decisionDoubts().orElseThrow())
+        .isNotEmpty()
+        .allSatisfy(doubt -> assertThat(Jsoup.parse(page(reference)).text()).contains(doubt));
   }
 }

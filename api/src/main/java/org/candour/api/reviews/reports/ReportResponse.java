@@ -8,6 +8,7 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.body.appointment.AwayPeriod;
@@ -40,7 +41,8 @@ public record ReportResponse(
     long recordVersion,
     List<String> emptySections,
     long unansweredComments,
-    List<VersionResponse> signedVersions)
+    List<VersionResponse> signedVersions,
+    Optional<List<String>> decisionDoubts)
     implements JsonResponse {
 
   /** A version that was signed off. */
@@ -136,7 +138,7 @@ public record ReportResponse(
     }
   }
 
-  static ReportResponse of(ReportView report) {
+  public static ReportResponse of(ReportView report) {
     return new ReportResponse(
         report.template().name(),
         report.template().recipient(),
@@ -161,9 +163,8 @@ public record ReportResponse(
         report.unchecked().recordVersion(),
         report.emptySections().stream().map(ReportSection::id).toList(),
         report.comments().unanswered(),
-        report.signedVersions().stream()
-            .map(signed -> VersionResponse.of(signed, report))
-            .toList());
+        report.signedVersions().stream().map(signed -> VersionResponse.of(signed, report)).toList(),
+        ReportSending.of(report).map(ReportSending::doubts).filter(doubts -> !doubts.isEmpty()));
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {
