@@ -30,11 +30,12 @@ final class ComparableWording {
 
   static String of(String text) {
     return REFERRAL
-        .matcher(text)
+        .matcher(asChallenge(text))
         .replaceAll(name -> Matcher.quoteReplacement(PolicyWords.referralNamed(name.group(1))))
         .replaceAll("The only ([^.]+?) was not ", "0 of 1 $1 was ")
         .replaceAll("The only ([^.]+?) did not reach ", "0 of 1 $1 reached ")
         .replace("The only ", "1 of 1 ")
+        .replaceAll("Of (\\d+ agency returns?) that came in or fell due, (\\d+) ", "$2 of $1 ")
         .replace(ReviewLists.RECOMMENDED + "\n", "")
         .replaceAll("(?m)^Recommendation: ", "")
         // Release 1.1.0 worded a plan with no completed action differently.
@@ -44,8 +45,8 @@ final class ComparableWording {
   }
 
   /** Releases up to 1.3.0 did not say whether a review was challenged or sent back. */
-  private static String asChallenge(String cell) {
-    return cell.replaceAll("been (challenged or )?sent back", "been challenged");
+  private static String asChallenge(String text) {
+    return text.replaceAll("been (challenged or )?sent back", "been challenged");
   }
 
   /** Releases up to 1.3.0 named more tasks as if they had been done. */

@@ -239,8 +239,10 @@ final class FrozenTables {
         && IntStream.range(0, now.rows().size())
             .allMatch(
                 index -> {
-                  String earlier = ComparableWording.ofRow(before.rows().get(index)).toString();
-                  String later = ComparableWording.ofRow(now.rows().get(index)).toString();
+                  ComparableBoardRows rows =
+                      ComparableBoardRows.of(before.rows().get(index), now.rows().get(index));
+                  String earlier = ComparableWording.ofRow(rows.frozen()).toString();
+                  String later = ComparableWording.ofRow(rows.current()).toString();
                   return later.equals(earlier)
                       || later.equals(
                           earlier.replaceFirst("We have completed 0 of \\d+ actions?", ""));

@@ -55,6 +55,47 @@ class FrozenTablesTest {
     assertThat(FrozenTables.differences(list(sent), list(changed))).hasSize(1);
   }
 
+  /** Each line gives what release 1.3.0 froze, the same in today's words, and a real change. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          Police|has 2 overdue actions.|# 2 actions owned by Police|are overdue.|# 3 actions owned by Police|are overdue.|
+          Other organisations|has 1 overdue action.|# 1 action owned by other organisations|is overdue.|# 1 action owned by Police|is overdue.|
+          Police|has 1 action postponed,|to May.# 1 action owned by Police|is postponed,|to May.# 1 action owned by Police|is postponed,|to June.
+          Police|has 2 actions closed|without.# 2 actions owned by Police|were closed|without.# 2 actions owned by Police|are overdue.|without.
+          It has waited 3 months for the Panel to agree the terms.# The case has no record of this earlier work: Agree the terms (Panel).# The case has no record of this earlier work: Appoint a reviewer (Panel).
+          To do: Terms of reference (Panel).# The case has no record of this earlier work: Terms of reference (Panel).# The case has no record of this earlier work: Terms of reference (Chair).
+          has waited 3 months|for the Panel to agree the terms.# has waited 4 months.|The case has no record of this earlier work: Agree the terms (Panel).# has waited 4 months|for the Panel to agree the terms.
+          It has also waited 3 months for Jo to ring. Also to do: Terms (Panel). It has also waited 4 months for Mo to write.# It has also waited 3 months for Jo to ring; and 4 months for Mo to write. Also to do: Terms (Panel).# It has also waited 3 months for Jo to ring. Also to do: Terms (Panel).
+          is overdue.|It has also been challenged or sent back.# is overdue.|The Panel has yet to answer the challenge (asked on 1 May 2026).# is overdue.|
+          has been challenged or sent back.|To do: Answer the challenge (Chair).# has been challenged.|The Chair has yet to answer the challenge (asked on 1 May 2026).# has been challenged.|
+          Answer the challenge|Chair|1 May 2026|Answered 2 May 2026# Answer: recorded in the case|Chair|1 May 2026|Answered 2 May 2026# Answer: recorded in the case|Chair|1 May 2026|Answered 3 May 2026
+          Answer the challenge|Chair|1 May 2026|# Answer: recorded in the case|Chair|1 May 2026|Answered 1 May 2026# Answer the challenge|Chair|1 May 2026|Awaiting a response
+          """)
+  void a_board_papers_new_sentences_are_not_a_change_in_the_records(
+      String sent, String same, String changed) {
+    assertThat(FrozenTables.differences(list(sent), list(same))).isEmpty();
+    assertThat(FrozenTables.differences(list(sent), list(changed))).hasSize(1);
+    assertThat(FrozenTables.differences(list(same), list(same))).isEmpty();
+    assertThat(FrozenTables.differences(list(same), list(changed))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      textBlock =
+          """
+          1 review has been challenged or sent back# 1 review has been sent back# 2 reviews have been sent back
+          9 of 68 agency returns were late or never sent# Of 68 agency returns that came in or fell due, 9 were late or never sent# Of 69 agency returns that came in or fell due, 9 were late or never sent
+          """)
+  void a_board_papers_new_headlines_are_not_a_change_in_the_records(
+      String sent, String same, String changed) {
+    assertThat(FrozenTables.differences(list("A", sent), list("A", same))).isEmpty();
+    assertThat(FrozenTables.differences(list("A", sent), list("A", changed))).hasSize(1);
+  }
+
   @Test
   void recommendations_have_their_own_label_unless_they_were_frozen_as_findings() {
     assertThat(panel("What we recommended.¶Visit¶Ring."))
@@ -71,6 +112,10 @@ class FrozenTablesTest {
   }
 
   private static List<ReportTable> list(String line) {
+    return list(line, "Reviews");
+  }
+
+  private static List<ReportTable> list(String line, String headline) {
     List<String> cells =
         Stream.of(line.split("\\|", -1)).map(cell -> cell.replace('¶', '\n')).toList();
     return List.of(
@@ -82,7 +127,7 @@ class FrozenTablesTest {
             List.of("Review"),
             List.of(new ReportTable.Line(cells, List.of())),
             "",
-            "Reviews",
+            headline,
             ReportTable.Layout.PANELS,
             0),
         ClosingNote.table(List.of()));
