@@ -176,6 +176,13 @@ class PeriodReportTest {
     fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 5));
     assertThat(rows(view(MK, new ReportKey(ANNUAL, "2005-04")), "incidents--exceptions"))
         .contains("Return late Not measured", "Disagreement Not measured");
+    assertThat(view(MK, new ReportKey(ANNUAL, "2005-04")).table("incidents--exceptions"))
+        .map(ReportTable::note)
+        .hasValueSatisfying(
+            note ->
+                assertThat(note)
+                    .contains(
+                        "For reviews taken from our earlier records, and referrals that were waiting to be accepted, we checked only the deadline for reaching an outcome."));
     assertThat(rows(view(MK, new ReportKey(ANNUAL, "2002-04")), "incidents--exceptions")).isEmpty();
 
     assertThat(rows(view(MK, new ReportKey(ANNUAL, "2026-04")), "incidents--exceptions"))

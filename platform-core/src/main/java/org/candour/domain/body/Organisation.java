@@ -21,6 +21,9 @@ public record Organisation(
     Optional<String> mailbox,
     Optional<String> telephone,
     boolean archived) {
+  /** The heading for the organisations that come under no agency. */
+  public static final String OTHERS = "Other organisations";
+
   public static final int MAX_NAME_LENGTH = 120;
   public static final int MAX_LOCATION_LENGTH = 60;
 
@@ -74,6 +77,6 @@ public record Organisation(
 
   /** Returns the heading for the organisations under an agency, or under none. */
   public static String groupName(Register register, String agency) {
-    return agency.isEmpty() ? "Other organisations" : register.agencyName(agency);
+    return agency.isEmpty() ? OTHERS : register.agencyName(agency);
   }
 }

@@ -43,7 +43,7 @@ public final class MinutesPaper {
       if (part.id().equals(MinutesPart.MEETING)) {
         subtitle = words(part) + subtitle;
         passages.addAll(body.subList(1, body.size()));
-        passages.addAll(correction(part));
+        passages.addAll(correction(part, view.layout()));
       } else if (part.id().equals(MinutesPart.NEXT)) {
         if (!part.text().isEmpty()) {
           passages.add(new Passage.Heading(part.heading()));
@@ -55,7 +55,7 @@ public final class MinutesPaper {
           passages.add(new Passage.Heading(part.heading()));
         }
         passages.addAll(body);
-        passages.addAll(correction(part));
+        passages.addAll(correction(part, view.layout()));
       }
     }
     String partnership = view.caller().framework().name();
@@ -88,14 +88,19 @@ public final class MinutesPaper {
     return ItemPassages.withNotes(part.passages(), part.text());
   }
 
-  private static List<Passage> correction(MinutesPart part) {
-    if (part.now().isEmpty()) {
+  /** The earlier layouts repeat the whole part, and their words must not change. */
+  private static List<Passage> correction(MinutesPart part, MinutesLayout layout) {
+    boolean whole = layout.isBefore(MinutesLayout.GUEST_CHAIRS);
+    List<Passage> corrected = whole ? part.now() : MinutesCorrection.of(part);
+    if (corrected.isEmpty()) {
       return List.of();
     }
-    Passage.Labelled.Row row =
-        Passage.Labelled.Row.named(
-            "Correction", new Passage.Words("The record has since been corrected to:"));
-    return Stream.concat(Stream.of(new Passage.Labelled(List.of(row))), part.now().stream())
+    String opening =
+        whole
+            ? "The record has since been corrected to:"
+            : "The record has since been corrected. Only the changes are shown.";
+    Passage.Labelled.Row row = Passage.Labelled.Row.named("Correction", new Passage.Words(opening));
+    return Stream.concat(Stream.of(new Passage.Labelled(List.of(row))), corrected.stream())
         .toList();
   }
 

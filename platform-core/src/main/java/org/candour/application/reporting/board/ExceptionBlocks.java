@@ -93,11 +93,12 @@ public final class ExceptionBlocks {
     int measured = counts.of(ExceptionItem.Kind.DEPARTURE).measured();
     return measured == 0 || measured == counts.reviews()
         ? ""
-        : "Only the first time limit is measured for imported reviews and waiting referrals ("
+        : ExceptionCounts.PARTLY_MEASURED
+            + ". This applies to "
             + (counts.reviews() - measured)
             + " of the "
             + counts.reviews()
-            + ").";
+            + " reviews.";
   }
 
   private static PaperBlock returns(String headline, ExceptionCounts counts) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.reporting.late.LateItem;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
@@ -24,8 +25,8 @@ record OwnerActions(String owner, List<LateItem.Line> actions) {
       return new SummaryLine(
           "",
           date(Plural.choose(overdue.size(), "Was due ", "Oldest due "), overdue),
-          subject(),
-          Plural.count(overdue.size(), "action is", "actions are") + " overdue.",
+          subject(overdue.size()),
+          Plural.choose(overdue.size(), "is", "are") + " overdue.",
           (awaitingSignOff(unsigned.size(), overdue.size())
                   + morePostponed(postponed)
                   + moreDropped(dropped))
@@ -36,23 +37,25 @@ record OwnerActions(String owner, List<LateItem.Line> actions) {
       return new SummaryLine(
           "",
           date("First due ", postponed),
-          subject(),
-          Plural.count(postponed.size(), "action is", "actions are") + " postponed,",
+          subject(postponed.size()),
+          Plural.choose(postponed.size(), "is", "are") + " postponed,",
           until(postponed) + moreDropped(dropped),
           false);
     }
     return new SummaryLine(
         "",
         date("First due ", actions),
-        subject(),
-        Plural.count(dropped, "action was", "actions were") + " closed",
+        subject(dropped),
+        Plural.choose(dropped, "was", "were") + " closed",
         "without being completed.",
         false);
   }
 
   /** An owner's name can be singular or plural, so no verb has to agree with it. */
-  private String subject() {
-    return owner + ":";
+  private String subject(int number) {
+    return Plural.count(number, "action")
+        + " owned by "
+        + (owner.equals(Organisation.OTHERS) ? Sentence.uncapitalise(owner) : owner);
   }
 
   private static String awaitingSignOff(int unsigned, int overdue) {

@@ -32,6 +32,9 @@ import org.candour.engine.summary.ReviewSummary;
  */
 public record ExceptionCounts(
     int reviews, int withException, int withEarlier, List<OfKind> kinds, List<OfAgency> agencies) {
+  /** Says which reviews cannot show every kind of exception. It has no full stop. */
+  public static final String PARTLY_MEASURED =
+      "For reviews taken from our earlier records, and referrals that were waiting to be accepted, we checked only the deadline for reaching an outcome";
 
   /** Stands in for exceptions, which reveal outcomes, while the reader is auditing blind. */
   public static final String HIDDEN_WHILE_BLIND =

@@ -55,8 +55,7 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
       table.note("At least one exception from an earlier year was still unresolved.");
     }
     if (counts.of(Kind.DEPARTURE).measured() < counts.reviews()) {
-      table.note(
-          "Only the first time limit is measured for imported reviews and waiting referrals.");
+      table.note(ExceptionCounts.PARTLY_MEASURED + ".");
     }
     return table.figures(headline(some, none, unmeasured), ReportTable.Layout.SENTENCE);
   }

@@ -1,5 +1,6 @@
 package org.candour.application.reviews.letters;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
@@ -10,9 +11,12 @@ import org.candour.engine.assessment.StepStatus;
 /** Says in a letter what was decided, in the policy's own words for the outcome. */
 final class OutcomeSentence {
 
-  /** A label that can follow "a", unlike "Hold a review" or "A review is required". */
-  private static final Pattern NOUN_PHRASE =
-      Pattern.compile("(?i)(?!.*\\b(a|an|the|to|no|not|for|is|and|or)\\b)[\\p{L} -]*\\breview");
+  /** Words that can follow "a", unlike "Hold a review" or "A review is required". */
+  private static final String REVIEW =
+      "((?!.*\\b(?:a|an|the|to|no|not|for|is|and)\\b)[\\p{L} -]*\\breview(?: or \\p{L}+)?)";
+
+  private static final Pattern HELD = Pattern.compile("(?i)(?:an? )?" + REVIEW);
+  private static final Pattern NOT_HELD = Pattern.compile("(?i)no " + REVIEW);
 
   private OutcomeSentence() {}
 
@@ -20,14 +24,27 @@ final class OutcomeSentence {
     boolean recommends = decision.step() instanceof Step.Decision step && step.recommends();
     String day = LondonTime.format(decision.met().orElseThrow().day());
     String label = decision.asMade().outcomeLabel().orElseThrow();
-    String sentence =
-        isFurtherReview(decision.asMade()) && NOUN_PHRASE.matcher(label).matches()
-            ? "On %s, we %s %s."
-                .formatted(
-                    day, recommends ? "recommended" : "decided to carry out", withArticle(label))
-            : "Our %s, on %s, was “%s”."
-                .formatted(recommends ? "recommendation" : "decision", day, label);
-    return sentence + decision.replacement().map(OutcomeSentence::replacement).orElse("");
+    return "On %s, we %s."
+            .formatted(day, verb(label, isFurtherReview(decision.asMade()), recommends))
+        + decision.replacement().map(OutcomeSentence::replacement).orElse("");
+  }
+
+  /**
+   * Returns the words that follow "we". A label is quoted unless it fits into the sentence, and the
+   * policy agrees with it about whether a review is held.
+   */
+  static String verb(String label, boolean holdsReview, boolean recommends) {
+    Matcher named = (holdsReview ? HELD : NOT_HELD).matcher(label);
+    if (named.matches()) {
+      String name = withArticle(named.group(1));
+      return holdsReview
+          ? (recommends ? "recommended " : "decided to carry out ") + name
+          : (recommends ? "recommended against " : "decided not to carry out ") + name;
+    }
+    if (!holdsReview && label.equalsIgnoreCase("No further action")) {
+      return recommends ? "recommended no further action" : "decided to take no further action";
+    }
+    return (recommends ? "recommended" : "decided on") + " the outcome “" + label + "”";
   }
 
   private static boolean isFurtherReview(StepStatus made) {

@@ -556,6 +556,11 @@ class MinutesTest {
     MinutesPart who = later.seenBy("nurse").part("attendance").orElseThrow();
     assertFalse(who.passages().toString().contains("online"));
     assertThat(who.now().toString()).containsSubsequence("In attendance", "nurse (online)");
+    String paper = text(later.seenBy("nurse"));
+    assertThat(paper.substring(paper.indexOf("since been corrected"), paper.indexOf("Case ")))
+        .containsSubsequence(
+            "Only the changes are shown.", "In attendance", "Added: nurse (online)")
+        .doesNotContain("director");
 
     MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
     done(

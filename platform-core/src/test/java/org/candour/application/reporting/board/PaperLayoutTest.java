@@ -193,9 +193,12 @@ class PaperLayoutTest {
                             + " "
                             + line.detail()))
         .containsExactly(
-            "Oldest due 1 Mar 2027: Other organisations: 2 actions are overdue. Of these, 1 is reported as done and awaits sign-off. 1 more was closed without being completed.",
-            "First due 1 Mar 2027: Other organisations: 1 action is postponed, to 1 May 2027.",
-            "First due 1 Mar 2027: Other organisations: 2 actions were closed without being completed.");
+            "Oldest due 1 Mar 2027: 2 actions owned by other organisations are overdue. Of these, 1 is reported as done and awaits sign-off. 1 more was closed without being completed.",
+            "First due 1 Mar 2027: 1 action owned by other organisations is postponed, to 1 May 2027.",
+            "First due 1 Mar 2027: 2 actions owned by other organisations were closed without being completed.");
+    assertThat(new OwnerActions("Barnardo’s", List.of(overdue)).line())
+        .extracting(SummaryLine::subject, SummaryLine::position)
+        .containsExactly("1 action owned by Barnardo’s", "is overdue.");
   }
 
   private static LateItem.Line action(Standing standing) {

@@ -75,9 +75,7 @@ class LettersTest {
           letter(decidedCase, "manager", kind, kind == LetterKind.AGENCY ? "police" : "")
               .orElseThrow();
       assertFalse(letter.contains("(ZO)"), letter);
-      assertThat(letter)
-          .contains("Our decision, on 19 January 2026, was “")
-          .doesNotContain("TO FILL IN");
+      assertThat(letter).contains("On 19 January 2026, we decided ").doesNotContain("TO FILL IN");
       assertFalse(letter.contains("Zoë"), letter);
       assertFalse(letter.contains("It was serious."), letter);
       assertFalse(letter.contains("A fall."), letter);

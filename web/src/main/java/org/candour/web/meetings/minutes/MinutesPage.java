@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.minutes.MinutesCorrection;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.meetings.minutes.MinutesView;
@@ -153,7 +154,7 @@ public record MinutesPage(
         part.position().withheldBefore().stream().map(MinutesPaper::withheldHeading).toList(),
         PassageView.of(part.passages()),
         PassageView.of(MinutesPaper.body(part, view.layout())),
-        PassageView.of(part.now()),
+        PassageView.of(MinutesCorrection.of(part)),
         part.text(),
         part.by(),
         view.canEdit() ? address + Urls.of("parts", part.id()) : "");

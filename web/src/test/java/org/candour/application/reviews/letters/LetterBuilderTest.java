@@ -15,6 +15,8 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.CasePageFixture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Is in this module because it needs a case under a bundled framework. */
 class LetterBuilderTest {
@@ -52,8 +54,25 @@ class LetterBuilderTest {
   void gives_a_substituted_outcome_as_the_endorsers() {
     assertThat(letter(CasePageFixture.overturned().view(), LetterKind.NATIONAL))
         .contains(
-            "was “No Serious Case Review”.",
+            "not to carry out a Serious Case Review.",
             "replaced with “Serious Case Review” by SCR National Panel");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Alternative review or audit, true, to carry out an alternative review or audit",
+    "A Joint Review, true, to carry out a Joint Review",
+    "No review, false, not to carry out a review",
+    "No further action, false, to take no further action",
+    "A Serious Case Review is required, true, on the outcome “A Serious Case Review is required”",
+    "Single agency review, false, on the outcome “Single agency review”",
+    "No statutory review, true, on the outcome “No statutory review”"
+  })
+  void says_what_was_decided_in_a_sentence(String label, boolean holdsReview, String words) {
+    assertThat(OutcomeSentence.verb(label, holdsReview, false)).isEqualTo("decided " + words);
+    assertThat(OutcomeSentence.verb(label, holdsReview, true))
+        .startsWith("recommended ")
+        .doesNotContain(" to ", " on ");
   }
 
   private static String letter(CaseView view, LetterKind kind) {

@@ -27,8 +27,12 @@ class MinutesPageTest {
             "i2",
             new MinutesPart.Position("2", List.of("1")),
             "Case AL-5",
-            List.of(decision),
-            List.of(new Passage.Words("No review")),
+            List.of(decision, new Passage.Words("Unchanged.")),
+            List.of(
+                Passage.Panel.of(
+                    List.of(
+                        Passage.Labelled.Row.named("Decision", new Passage.Outcome("No review")))),
+                new Passage.Words("Unchanged.")),
             "It was discussed.",
             "",
             true);
@@ -62,8 +66,10 @@ class MinutesPageTest {
             "Local review",
             "It was discussed.",
             "since been corrected",
-            "No review",
-            "Entry 7, a1f3");
+            "Was: Local review",
+            "Now: No review",
+            "Entry 7, a1f3")
+        .containsOnlyOnce("Unchanged.");
   }
 
   @ParameterizedTest
