@@ -55,7 +55,7 @@ record CommandDatabase(LauncherSettings settings, Installation installation) {
   /**
    * Returns whether a service is running on the data directory with another database than this.
    *
-   * @param ifUnknown the answer for releases up to 1.0.0, which do not record their database
+   * @param ifUnknown the answer if the running service has not recorded which database it uses
    */
   boolean isSpareBesideService(boolean ifUnknown) throws StartupException {
     return isExternal()

@@ -27,7 +27,7 @@ public final class TreeHeadDirectory {
   /** The line that says that a recovery log covers everything in the partnership's journals. */
   public static final String LOG_COMPLETE = "complete";
 
-  /** The suffix of a recovery log, in which releases up to 1.0.0 keep erasures only. */
+  /** The suffix of a recovery log, in which releases up to 1.0.0 stored only erasures. */
   private static final String LOG = ".erased";
 
   /** A file lock belongs to the process, and closing any reader of the file releases it. */

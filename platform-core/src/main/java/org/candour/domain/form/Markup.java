@@ -10,8 +10,8 @@ import org.candour.domain.criteria.Value;
 public final class Markup {
 
   /**
-   * The answer key that declares the format of an entry's report text, which is otherwise plain.
-   * Release 1.0.0 can read an unknown answer, but not an unknown property.
+   * The answer key that declares the format of an entry's report text. An entry without this answer
+   * holds plain text.
    */
   public static final String FORMAT = "report-text-format";
 

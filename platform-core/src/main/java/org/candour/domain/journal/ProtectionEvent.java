@@ -83,8 +83,11 @@ public sealed interface ProtectionEvent extends JournalEvent {
   }
 
   /**
-   * The source of a copy. It follows the entry that puts the copy in force, and has no effect of
-   * its own. A copy with several sources has one for each.
+   * The source of a copy. It follows the entry that puts the copy in force, has no effect of its
+   * own, and is shown in no one's history. A copy with several sources has one such entry for each.
+   *
+   * <p>A stored copy has no source if release 1.2.0 or earlier made it, or if 1.3.0 made it while a
+   * node of such a release was serving. Never guess a missing source.
    */
   @Stored("protection-carried")
   record ProtectionCarried(ProtectionKey protection, Source source, Ground ground)
@@ -93,10 +96,22 @@ public sealed interface ProtectionEvent extends JournalEvent {
   /** What can be decided about a protection. */
   @Stored
   enum Decision {
+    /** Marks the protection, and the phrases that it withholds at present, as checked. */
     KEEP,
+    /**
+     * The events that end the protection follow in the same command. It is not copied into this
+     * case again until a person sets it anew.
+     */
     LIFT,
+    /**
+     * Allows one phrase. {@code RestrictedQuotations} stops withholding the phrase once every
+     * protection of its answer allows it.
+     */
     ALLOW,
-    /** Only the service asks for this, when the source of a copy is lifted. */
+    /**
+     * Only the service records this, in a copy whose source has ended. The copy stays in force
+     * until a person lifts it.
+     */
     CHECK_AGAIN
   }
 

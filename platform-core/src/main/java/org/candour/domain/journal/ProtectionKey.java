@@ -16,16 +16,43 @@ public record ProtectionKey(Type type, String id) {
   /** What is protected. */
   @Stored
   public enum Type {
-    /** Where one member of the family lives. */
+    /**
+     * Where one member of the family lives. It is set by answering yes to {@code hide-address}, or
+     * by a do-not-contact mark or safety warning while that question is unanswered. Answering no
+     * lifts it.
+     */
     ADDRESS,
-    /** An address that is the same house as one that another case hides. */
+    /**
+     * An address that is the same house as one that another record hides. A {@code
+     * ProtectionsRecorded} entry sets it, and withdrawing that entry lifts it.
+     */
     HOUSE,
+    /**
+     * The mark on a person who must not be contacted, even if they have been removed from the
+     * family. Clearing the mark lifts it, but the person's address stays hidden.
+     */
     DO_NOT_CONTACT,
+    /** A safety warning about a person. It is set and lifted as {@link #DO_NOT_CONTACT} is. */
     SAFETY_WARNING,
+    /**
+     * An answer that a {@code ReturnRestricted} entry names. A later such entry that leaves the
+     * answer out lifts it.
+     */
     RESTRICTED_ANSWER,
+    /**
+     * A file that is restricted, and lifted, as {@link #RESTRICTED_ANSWER} is. A {@code
+     * ProtectionsRecorded} entry also sets it, as a copy, for a file with the same hash as one that
+     * a related case restricts. Withdrawing that entry lifts the copy.
+     */
     RESTRICTED_FILE,
-    /** Words that repeat what another case restricts. */
+    /**
+     * Words that repeat what another record restricts or hides. A {@code ProtectionsRecorded} entry
+     * sets it, and withdrawing that entry lifts it.
+     */
     QUOTATION,
+    /**
+     * A conflict of interest. {@code ConflictDeclared} sets it, and {@code ConflictEnded} lifts it.
+     */
     CONFLICT;
 
     String code() {

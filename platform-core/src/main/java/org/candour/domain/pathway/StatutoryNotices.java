@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * The duties of a pathway that give notice of the incident itself, to the national Panel or under a
- * national rule. The law does not wait for a local procedure, so one may have been given before the
- * referral, and no date is too early for it.
+ * national rule. The law does not wait for a local procedure. Such a notice may therefore be dated
+ * before the referral, and before any step that the policy puts ahead of it.
  */
 public record StatutoryNotices(List<Step> steps) {
   public StatutoryNotices {

@@ -20,6 +20,9 @@ import org.candour.engine.validation.Journal;
  * An edit of text that was shown with words withheld. A marker that the editor leaves in keeps the
  * words behind it, so that allowing them later brings them back.
  *
+ * <p>The words are taken from the earlier entry that {@link ReplacedEntries} finds. {@code
+ * DisclosureGate} then checks only the words that the editor typed.
+ *
  * @param fromEditor what the editor may not read
  * @param all what the case withholds from anyone, and so from everyone in a report
  */

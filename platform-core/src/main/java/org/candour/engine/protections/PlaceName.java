@@ -14,6 +14,11 @@ import org.candour.engine.matching.WordIndex.Span;
 /**
  * A distinctive word of a hidden address, such as the "quillon" of "9 Quillon Mews".
  *
+ * <p>A hidden address has a phrase for its street, a phrase for its postcode and a phrase for each
+ * distinctive word. The business unit allows each phrase separately. A word is not distinctive if
+ * {@code PlacePhrases} knows it as an everyday word, or if it is in the name of one of the case's
+ * people. {@code PlaceMentions} says when a phrase of only everyday words counts.
+ *
  * @param places the phrases of the address that have it, each of which is withheld or allowed as a
  *     whole
  */

@@ -20,7 +20,11 @@ import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
-/** Finds the earlier entries whose text a form shows, and an event then saves again. */
+/**
+ * Finds the earlier entries whose text a form shows, and an event then saves again. Add any new
+ * event here if its form is filled with stored text, or {@link MaskedEdit} cannot put back the
+ * words that the form withheld.
+ */
 final class ReplacedEntries {
   private ReplacedEntries() {}
 

@@ -228,6 +228,7 @@ public record RestrictedWords(
    * Returns those that are sought in shared text that may be about any case: the {@link
    * #distinctive} ones, each street that is not made of everyday words, and each distinctive word.
    * Any other place, such as "The Refuge", is sought by its words where they are written as a name.
+   * The search across cases takes these from each case's cached identifiers.
    */
   public RestrictedWords acrossCases() {
     RestrictedWords distinctive = distinctive();

@@ -29,6 +29,10 @@ import org.candour.engine.validation.KnownEntry;
  *
  * <p>Only the answer releases a house. It must follow the hiding, and the hidden person must then
  * be known to live elsewhere, so that no later move, correction or erasure reveals anything.
+ *
+ * <p>Answering no to {@code hide-address} is therefore a decision about a protection, even for a
+ * person whose own address was not hidden. {@code CaseCommandHandler} refuses a no that would
+ * change nothing.
  */
 final class VacatedHouses {
   private static final Value NO = new Value.YesNo(false);

@@ -8,8 +8,9 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.protections.CaseProtections;
 
 /**
- * Derives an open case's one task of checking its copied protections, withheld phrases and hidden
- * homes. It is a {@link Task.Kind#RECHECK}.
+ * Derives the task of checking an open case's protections, which is a {@link Task.Kind#RECHECK}.
+ * The case has one such task for as long as any of these is unchecked: a copied protection, a mark
+ * that came with a referral, a phrase that is withheld because it is repeated, or a hidden home.
  */
 public final class ProtectionTask {
   /** Its step. No real step has this id. */

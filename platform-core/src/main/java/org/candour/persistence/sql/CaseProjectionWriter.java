@@ -115,8 +115,8 @@ record CaseProjectionWriter(Sql sql) {
     } else {
       reviews.upsert(partnership, row, projection.progress().reviews());
     }
-    // When a person leaves, release 1.0.0 changes the tasks but not their digest. Naming a
-    // successor changes access.
+    // Stored tasks may not match their digest, because release 1.0.0 changed them without it when
+    // a person left. Naming a successor changes access, so that also derives the tasks again.
     if ((changed & (TASKS | ACCESS)) != 0) {
       new SqlTaskRepository(sql).derive(partnership, row.id(), projection.progress().tasks());
     }

@@ -19,6 +19,9 @@ import org.candour.engine.validation.Journal;
 /**
  * Allows a phrase in a copy once every source of that copy has allowed it. It records only a phrase
  * that the copy withholds, so no words pass from one case to another.
+ *
+ * <p>The phrase is withheld again if the copy gains another source, or if the text of the entry
+ * that allowed it is erased.
  */
 public record AllowedPhraseCarrier(ReferralSource in) {
 

@@ -39,9 +39,12 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * Records where a case repeats a sentence that is restricted, or an address that is hidden, in a
- * linked case, or in one that a conflict of interest would carry over to. The copy stays until a
- * person lifts it.
+ * Records a quotation wherever a case's text repeats a sentence that a related case restricts, or
+ * an address that a related case hides. Two cases are related if they are linked, or if a conflict
+ * of interest would carry over from one to the other.
+ *
+ * <p>The entry holds only the positions of the words, so no words pass between the cases. The copy
+ * stays until a person lifts it.
  */
 record RestrictionCarrier(ReferralSource in) {
   /** The events, besides case details, that can change who is in a case. */

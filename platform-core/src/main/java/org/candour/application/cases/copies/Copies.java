@@ -209,7 +209,11 @@ public final class Copies {
     }
   }
 
-  /** Like another case, it keeps its notes, but not the name in text that a report could quote. */
+  /**
+   * Redacts an imported review. The erased name is removed from the review's title and items,
+   * because a report could quote them. The review's notes are left as they are, as another case's
+   * own notes would be.
+   */
   private void addPastReview(PastReview stored, UnaryOperator<String> redaction) {
     PastReview review =
         stored.continuedIn().filter(live -> live.id().equals(row.id())).isPresent()

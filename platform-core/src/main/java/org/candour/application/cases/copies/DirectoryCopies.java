@@ -20,7 +20,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
- * The copies of referrers' details that release 1.1.0 writes in the directory. Nothing reads them,
+ * The copies of referrers' details that release 1.1.0 stored in the directory. Nothing reads them,
  * and each referral has the original, so all can be erased without a user's decision.
  */
 public record DirectoryCopies(

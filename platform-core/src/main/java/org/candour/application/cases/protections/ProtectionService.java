@@ -9,7 +9,10 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.CommandRunner;
 import org.candour.application.common.request.QueryRunner;
 
-/** Shows the business unit a case's protections, and keeps them, lifts them or allows a phrase. */
+/**
+ * Shows the business unit a case's protections, and keeps them, lifts them or allows a phrase. It
+ * serves both the page and the API's route for a case's protections.
+ */
 public record ProtectionService(CommandRunner runner, QueryRunner queries) {
 
   /**

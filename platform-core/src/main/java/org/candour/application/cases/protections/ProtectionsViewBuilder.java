@@ -28,7 +28,13 @@ import org.candour.engine.protections.CaseProtection;
 import org.candour.engine.protections.CaseProtections;
 import org.candour.engine.validation.Journal;
 
-/** Builds the view of a case's protections from that case, its sources and its direct copies. */
+/**
+ * Builds the view of a case's protections. It names the source of a copy only to someone who can
+ * open that source.
+ *
+ * <p>It finds the case's copies from their {@code copied-from:} rows in {@code case_party}, so it
+ * loads only that case, its sources and its direct copies.
+ */
 record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
 
   ProtectionsView build() {

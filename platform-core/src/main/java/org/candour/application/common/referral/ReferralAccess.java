@@ -23,9 +23,11 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.validation.Authority;
 
 /**
- * Decides who can open a public referral: those who can open every case, unless they have a
- * conflict of interest in it or are excluded from a case that it matches. It keeps what it has
- * read, so make another after a change.
+ * Decides who can open a public referral. A person who can open every case can open it, unless they
+ * have a conflict of interest in the referral or are excluded from a case that it matches.
+ *
+ * <p>An instance caches the exclusions that it has read. After you change a conflict or a match,
+ * create a new instance.
  */
 public final class ReferralAccess {
   private final ReferralSource in;

@@ -20,6 +20,10 @@ import org.candour.engine.validation.Journal;
 /**
  * Records which referrals a case's exclusions {@linkplain SpreadingConflicts reach}. A match is
  * never removed, so erasing or correcting a name does not restore access.
+ *
+ * <p>A waiting referral is matched with a whole case, not with each of the case's conflicts. So
+ * once one original conflict reaches a referral, the referral is closed to everyone whom that case
+ * excludes. The case that the referral later opens gets a copy of each of those conflicts.
  */
 public record ReferralMatcher(ReferralSource in) {
 

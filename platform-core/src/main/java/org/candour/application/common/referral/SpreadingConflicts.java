@@ -33,6 +33,8 @@ import org.candour.engine.validation.KnownEntry;
  * reaches only a record that names one of its own record's subjects, because a child's second
  * referral need not name the sister through whom her first was closed. It reaches none once its
  * source has been lifted.
+ *
+ * <p>A conflict that is copied from one referral to another has no recorded source.
  */
 public record SpreadingConflicts(ReferralSource in) {
   /**

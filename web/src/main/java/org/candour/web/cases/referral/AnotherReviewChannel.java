@@ -75,7 +75,7 @@ record AnotherReviewChannel(
     return CaseHeader.subpage(view, title);
   }
 
-  /** Returns the drafts at this URL, newest first. Release 1.1.0 saved one for each window. */
+  /** Returns the drafts at this URL, newest first. Several may be stored for the same URL. */
   private List<SavedForm> saved(ReviewType type, String id) {
     return caseDrafts.of(user(), any -> true).stream()
         .filter(form -> form.address().equals(draftUrl(type, id)))
