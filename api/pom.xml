@@ -69,7 +69,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- runs after the compiler, because it reads the response records; see docs/openapi.md -->
+            <!-- runs after the compiler, because it reads the response records; see .github/CONTRIBUTING.md -->
             <id>openapi</id>
             <phase>compile</phase>
             <goals>

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the OpenAPI specification from the source file of each area and from the response records.
- * {@code api/docs/openapi.md} describes the sources.
+ * {@code .github/CONTRIBUTING.md} describes the sources.
  */
 public final class OpenApiAssembler {
   private static final String COMMON = "common.yaml";
