@@ -383,7 +383,7 @@ components:
             detail: There is one reason. Only the refusal was recorded.
             reasons:
               - code: rule-broken
-                says: "Not quorate: 2 of 3 required representatives are here. To become quorate you need the police."
+                says: "Not quorate: 2 of 3 required representatives are present. There is no representative from the police."
                 kind: rule
                 remedy: Wait for the police, or adjourn the item.
                 rule:

@@ -67,8 +67,7 @@ class EntryBasisTest {
           "This form has no question called “reason”. Did you mean “reasons”?",
           "That entry is not an earlier, invalid report of the same decision.",
           "Review Panel: Not quorate: 2 of 3 required representatives are present."
-              + " There is no representative from the police. To become quorate you need a"
-              + " representative from the police.",
+              + " There is no representative from the police.",
           "A decision of the Review Panel can only be recorded by the business unit or"
               + " a member who attended.");
     }

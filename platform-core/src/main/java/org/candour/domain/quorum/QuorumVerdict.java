@@ -79,7 +79,8 @@ public record QuorumVerdict(
         .filter(n -> met ? !n.representative() : !n.met())
         .map(QuorumRequirement::message)
         .forEach(sentences::add);
-    if (!met) {
+    // A missing representative has been named already, but a number of members must be worked out.
+    if (needs.stream().anyMatch(n -> !n.met() && !n.representative())) {
       List<String> missing =
           needs.stream().filter(n -> !n.met()).map(QuorumRequirement::toMend).toList();
       sentences.add("To become quorate you need " + Sentence.and(missing) + ".");

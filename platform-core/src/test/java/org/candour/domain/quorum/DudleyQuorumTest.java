@@ -75,9 +75,7 @@ class DudleyQuorumTest {
     void and_everybody_missing_is_named_at_once() {
       assertEquals(
           "Not quorate: 1 of 3 required representatives is present. There is no"
-              + " representative from health. There is no representative from the police. To"
-              + " become quorate you need a representative from health and a representative from"
-              + " the police.",
+              + " representative from health. There is no representative from the police.",
           evaluate(COUNCIL).message());
     }
 

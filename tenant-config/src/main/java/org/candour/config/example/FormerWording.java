@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.domain.rule.Sentence;
 
 /**
  * Matches an example's {@code says} against a message, in its current or its former wording.
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
  */
 final class FormerWording {
   private static final String FILE = "/examples/former-wording.txt";
+  private static final Pattern ABSENCE =
+      Pattern.compile(" (?:(There is no representative from)|Not present:) (.+?)\\.(?= |$)");
+  private static final Pattern ABSENCES = Pattern.compile("(?:" + ABSENCE.pattern() + ")+");
 
   /** A fragment of a message, and the text that it replaced. */
   record Rewording(String current, String former) {}
@@ -30,7 +36,28 @@ final class FormerWording {
 
   /** Returns whether the message contains the quotation, or did before it was reworded. */
   static boolean contains(String message, String quotation) {
-    return message.contains(quotation) || contains(message, quotation, Bundled.ALL);
+    return message.contains(quotation)
+        || contains(message, quotation, Bundled.ALL)
+        || contains(withWhoIsNeeded(message), quotation, Bundled.ALL);
+  }
+
+  /** Restores the sentence that repeated which representatives a meeting lacks. */
+  private static String withWhoIsNeeded(String message) {
+    return ABSENCES
+        .matcher(message)
+        .replaceAll(
+            absences -> {
+              List<String> needed =
+                  ABSENCE
+                      .matcher(absences.group())
+                      .results()
+                      .map(
+                          one ->
+                              (one.group(1) == null ? "" : "a representative from ") + one.group(2))
+                      .toList();
+              return Matcher.quoteReplacement(
+                  absences.group() + " To become quorate you need " + Sentence.and(needed) + ".");
+            });
   }
 
   /**

@@ -13,13 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormerWordingTest {
   private static final String MESSAGE =
       "Not quorate: 2 of 3 required representatives are present. There is no representative from"
-          + " the police. To become quorate you need a representative from the police.";
+          + " the police. Add the missing members or rebook the meeting.";
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "no representative from the police",
         "no one from",
+        "To become quorate you need a representative from the police. Add the missing members",
         "no one from the police",
         "2 of 3 required representatives are here. There is no one from the police. To"
             + " become quorate you need someone from the police."
@@ -29,9 +30,24 @@ class FormerWordingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"no one from health", "3 of 3", "Nobody is recorded as chairing"})
+  @ValueSource(
+      strings = {
+        "no one from health",
+        "3 of 3",
+        "you need a representative from health",
+        "Nobody is recorded as chairing"
+      })
   void does_not_match_what_the_message_never_said(String quotation) {
     assertThat(FormerWording.contains(MESSAGE, quotation)).isFalse();
+  }
+
+  @Test
+  void matches_the_former_list_of_everyone_who_is_needed() {
+    assertThat(
+            FormerWording.contains(
+                "Not quorate. There is no representative from health. Not present: the chair.",
+                "you need a representative from health and the chair."))
+        .isTrue();
   }
 
   @Test
