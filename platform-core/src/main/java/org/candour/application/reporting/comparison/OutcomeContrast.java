@@ -12,7 +12,8 @@ record OutcomeContrast(
     String outcome, PartnershipFigures partnership, List<PartnershipFigures> others) {
   /**
    * Finds the partnership that chose an outcome most often beyond what the others' practice would
-   * predict. That is counted in decisions, so that a share of very few cannot lead.
+   * predict. That is counted in decisions, so that a share of very few cannot lead. An outcome that
+   * no other partnership chose comes last, because their policies may not offer it.
    */
   static Optional<OutcomeContrast> greatest(List<PartnershipFigures> all) {
     List<PartnershipFigures> deciding = all.stream().filter(each -> decided(each) > 0).toList();
@@ -29,7 +30,9 @@ record OutcomeContrast(
     }
     return contrasts.stream()
         .filter(OutcomeContrast::standsOut)
-        .max(Comparator.comparingDouble(OutcomeContrast::excess));
+        .max(
+            Comparator.comparing(OutcomeContrast::isChosenElsewhere)
+                .thenComparingDouble(OutcomeContrast::excess));
   }
 
   /** Such as "“No further action” was 75% of decisions in Alder, and 24% to 39% elsewhere". */
@@ -46,6 +49,10 @@ record OutcomeContrast(
 
   private boolean standsOut() {
     return percent(partnership) > elsewhere().getMax();
+  }
+
+  private boolean isChosenElsewhere() {
+    return others.stream().anyMatch(other -> chosen(other) > 0);
   }
 
   private double excess() {

@@ -192,6 +192,23 @@ class ComparisonTest {
   }
 
   @Test
+  void head_the_outcomes_with_one_that_nobody_else_uses_only_if_no_other_differs() {
+    PartnershipFigures ownOutcome =
+        figures(
+            Stream.concat(
+                    reviews(12, 2026, "exercise", 10).stream(),
+                    reviews(2, 2026, "none", 10).stream())
+                .toList(),
+            STANDARD,
+            ReviewSummaries.Access.OPEN);
+
+    assertThat(charts(STANDARD, ownOutcome, deciding(9, 3), deciding(2, 3)).get(0).headline())
+        .startsWith("“None” was 75% of decisions");
+    assertThat(charts(STANDARD, ownOutcome, deciding(0, 1)).get(0).headline())
+        .matches("“Exercise” was 86% of decisions in .+, and 0% elsewhere");
+  }
+
+  @Test
   void name_every_partnership_in_a_tie_and_no_other() {
     Years year = years("2025", "").orElseThrow();
     List<ReviewSummary> rows =
