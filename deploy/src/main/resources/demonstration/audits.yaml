@@ -72,28 +72,28 @@
       do: send-audit-form
       agency: icb
       answers:
-        - { question: leadership, answer: Fully met, evidence: "A named senior leader reports to the board each term." }
-        - { question: responsibilities, answer: Fully met, evidence: "The policy was reviewed in September and is part of induction." }
-        - { question: accountability, answer: Mostly met, evidence: "Posters in each staff room give the routes." }
-        - { question: listening, answer: Fully met, evidence: "A user forum meets twice a year." }
-        - { question: training, answer: Mostly met, evidence: "The training record is checked monthly." }
-        - { question: recruitment, answer: Fully met, evidence: "Every panel has a trained recruiter." }
-        - { question: partnership, answer: Fully met, evidence: "We attend every conference to which we are invited." }
-        - { question: information, answer: Mostly met, evidence: "Guidance is in the staff handbook." }
+        - { question: leadership, answer: Fully met, evidence: "The Chief Nurse leads on safeguarding, and reports to the board each quarter." }
+        - { question: responsibilities, answer: Fully met, evidence: "The policy is reviewed every year, and is part of induction." }
+        - { question: accountability, answer: Mostly met, evidence: "Each contract names a safeguarding lead. Two small providers have yet to confirm theirs." }
+        - { question: listening, answer: Fully met, evidence: "A forum of patients and carers meets twice a year." }
+        - { question: training, answer: Mostly met, evidence: "Most clinical staff are up to date. The rest are booked on courses." }
+        - { question: recruitment, answer: Fully met, evidence: "Every interview panel has a member who is trained in safer recruitment." }
+        - { question: partnership, answer: Fully met, evidence: "A designated nurse or doctor attends every group of the partnership." }
+        - { question: information, answer: Mostly met, evidence: "GP surgeries have our guidance, and we are auditing its use." }
         - { question: trained, answer: "91" }
     - by: leon-baptiste
       when: T-5 11:10
       do: send-audit-form
       agency: tvp
       answers:
-        - { question: leadership, answer: Fully met, evidence: "A named senior leader reports to the board each term." }
-        - { question: responsibilities, answer: Fully met, evidence: "The policy was reviewed in September and is part of induction." }
-        - { question: accountability, answer: Fully met, evidence: "Posters in each staff room give the routes." }
-        - { question: listening, answer: Mostly met, evidence: "A user forum meets twice a year." }
-        - { question: training, answer: Mostly met, evidence: "The training record is checked monthly." }
-        - { question: recruitment, answer: Fully met, evidence: "Every panel has a trained recruiter." }
+        - { question: leadership, answer: Fully met, evidence: "A superintendent leads on safeguarding, and reports to the chief officers each quarter." }
+        - { question: responsibilities, answer: Fully met, evidence: "Every new officer is taught when and how to report a concern." }
+        - { question: accountability, answer: Fully met, evidence: "A duty inspector is responsible for safeguarding on every shift." }
+        - { question: listening, answer: Mostly met, evidence: "Officers record the child's own words, and supervisors check a sample." }
+        - { question: training, answer: Mostly met, evidence: "Specialist officers are all trained. Refresher courses for others are under way." }
+        - { question: recruitment, answer: Fully met, evidence: "All officers, staff and volunteers are vetted before they start." }
         - { question: partnership, answer: Fully met, evidence: "We attend every conference to which we are invited." }
-        - { question: information, answer: Fully met, evidence: "Guidance is in the staff handbook." }
+        - { question: information, answer: Fully met, evidence: "Reports of concern reach children's social care by the next working day." }
         - { question: trained, answer: "94" }
     - by: grace-adeyemi
       when: T-2 15:50

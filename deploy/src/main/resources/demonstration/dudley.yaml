@@ -317,7 +317,7 @@
     - { by: celia-norris, attach: Overview report Adult K (revised).docx, review: review-1, step: draft-report, document: review-report, says: ["3.4 The hoarding was reported three times."] }
     - { by: celia-norris, attach: Summary report Adult K.docx, review: review-1, step: draft-report, document: review-summary, says: ["Fire risk should always be shared with the fire service."] }
     - { by: celia-norris, do: do-step, review: review-1, step: draft-report }
-    - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 10:00, mode: in-room, when: T-2 09:30 }
+    - { by: angela-dunn, call: sar-panel, as: final, startsAt: T+4 14:00, mode: in-room, when: T-2 09:30 }
     - { by: angela-dunn, at: final, do: list-item, reference: $case, review: review-1, step: final-draft }
 
 - what: a Safeguarding Adult Review that is being commissioned, and is delayed for criminal proceedings

@@ -5,6 +5,7 @@
   name: Wrenfield Safeguarding Partnership (fictional)
   template: children-and-adults
   address: "Business Unit\n5 Example Lane\nWrenfield"
+  telephone: 01632 960 095
   organisations:
     - { agency: general-practice, name: Millrace Surgery (fictional) }
     - { name: Lantern Domestic Abuse Support (fictional) }
@@ -31,6 +32,7 @@
   name: Carrowby Safeguarding Children Partnership (fictional)
   template: children
   address: "Business Unit\n6 Example Parade\nCarrowby"
+  telephone: 01632 960 096
   people:
     - { id: tobias-renwick, name: Tobias Renwick, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }

@@ -42,7 +42,7 @@ partnerships:
 months to sign-off: { statutory-review: 5, learning-review: 3, learning-exercise: 3 }
 published: [statutory-review]
 
-titles: [Alder, Aspen, Beech, Birch, Bracken, Bramble, Cedar, Clover, Comfrey, Elm, Fennel, Fern, Gorse, Hawthorn, Hornbeam,
+titles: [Alder, Aspen, Beech, Betony, Bracken, Bramble, Cedar, Clover, Comfrey, Elm, Fennel, Foxglove, Gorse, Hawthorn, Hornbeam,
   Juniper, Larch, Linden, Mallow, Maple, Nettle, Oak, Pine, Poplar, Sedge, Sorrel, Spruce, Sycamore, Teasel, Yarrow]
 
 strengths:

@@ -4,6 +4,12 @@
 partnership: dudley
 clerk: sunita-bains
 children: [Elsie Warrender, Callum Prestwood, Amira Sedgley, Rhys Tolley, Nell Hingley, Idris Fellows, Poppy Darby]
+# What the clerk has typed in the decision's form, by field name.
+draft title: Rapid Review meeting
+draft:
+  option: cspr
+  answer-immediate-danger: "no"
+  answer-reasons: The child was seriously harmed, and neglect is suspected. A review could show how a family's request for help might have led to earlier support.
 scripts:
   - what: a rapid review whose meeting has started without the police
     lines:

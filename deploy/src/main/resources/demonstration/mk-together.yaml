@@ -75,7 +75,7 @@
         - details: { name: Mason Brennan, relationship: maternal-half-sibling, sex: male, born: P6Y11M5D, household: false, note: Lives with his grandmother }
         - details: { name: Dean Foulkes, relationship: mothers-partner, sex: male, born: P41Y2M, household: false, do-not-contact: true, hide-address: true }
         - details: { name: Maureen Brennan, relationship: maternal-grandmother, born: P61Y5M20D, household: false }
-        - details: { name: Gillian Hurst, relationship: carer, sex: female, household: true, note: Foster carer }
+        - details: { name: Gillian Hurst, relationship: carer, sex: female, household: true, note: Fostered Kayla for seven months }
       answers:
         reason: Kayla was found dead at her foster home. She came into care seven months ago after long-term neglect, had gone missing once and had been referred for a mental health assessment. The coroner and the police are investigating.
         present-safety: The fostering service has reviewed the placement and is supporting the household.
@@ -331,7 +331,7 @@
     - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Howard Teale, address: howard.teale@example.org, quote: "4200", notes: Retired last year from one of the agencies involved., answers: { reviewer-independent: false, reviewer-qualified: true }, happened: T-8 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Miriam Aldous, best-value: "Miriam Aldous. The lower quote is from a candidate who is not independent." }, basis: report, happened: T-6 10:00 }
     - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Miriam Aldous, reason: "She is independent of every agency, and knows the subject.", happened: T-6 14:00 }
-    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "3500", description: Legal advice on the parallel inquest, happened: T-2 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "1200", description: Legal advice on the parallel inquest, happened: T-2 }
     - { by: grace-adeyemi, do: ask-reviewer, review: review-1, text: Which method do you propose for this review?, happened: T-5 }
     - { by: miriam-aldous, do: reply-as-reviewer, review: review-1, text: "A systems review, with one event for practitioners. I would like to meet his sister first.", when: T-4 16:20 }
     - { by: grace-adeyemi, do: ask-reviewer, review: review-1, text: "Please read the agency returns and tell us which questions the terms of reference should ask. The Review Group will agree them at its next meeting.", replyBy: T+5, when: T-1 14:10 }
@@ -566,54 +566,54 @@
     - by: grace-adeyemi
       refer: adult-rapid-review
       agency: mkcc
-      happened: T-154 10:00
-      facts: { subject: adult, subject-name: Maureen Oakes, born: P81Y4M2D, incident-on: T-285, professional-aware: T-155 10:00, died: true, died-on: T-285, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
+      happened: T-144 10:00
+      facts: { subject: adult, subject-name: Maureen Oakes, born: P81Y4M2D, incident-on: T-285, professional-aware: T-145 10:00, died: true, died-on: T-285, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
       relatives:
         - details: { name: Carl Oakes, relationship: son, household: false }
       answers: { reason: "Maureen died after a fall at home. Her care agency had stopped its visits a month earlier, as the inquest has now shown.", line-manager: "Team manager, adult social care" }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-154 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-153 11:00 }
-    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-153 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We assessed Maureen twice in a year, and arranged two visits a day from Harbourlight Care (fictional)." }, happened: T-149 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Maureen came to the emergency department after a fall in the spring. We wrote to her GP and her care agency that day." }, basis: report, happened: T-149 14:20 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We ended our visits when Maureen twice did not answer the door. We did not tell the council or her son." }, basis: report, happened: T-149 15:45 }
-    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-143 09:00, mode: in-room, happened: T-152 09:10 }
-    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-148 09:15 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-143 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-143 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-143 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-143 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Maureen had care and support needs, and neglect is suspected in her death. Her care ended without the council knowing, so there is concern about how services worked together.", immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-143 10:00 }
-    - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-143 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-142 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-142 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, happened: T-141 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-144 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-143 11:00 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-143 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We assessed Maureen twice in a year, and arranged two visits a day from Harbourlight Care (fictional)." }, happened: T-139 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Maureen came to the emergency department after a fall in the spring. We wrote to her GP and her care agency that day." }, basis: report, happened: T-139 14:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We ended our visits when Maureen twice did not answer the door. We did not tell the council or her son." }, basis: report, happened: T-139 15:45 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-133 09:00, mode: in-room, happened: T-142 09:10 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-138 09:15 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Maureen had care and support needs, and neglect is suspected in her death. Her care ended without the council knowing, so there is concern about how services worked together.", immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-133 10:00 }
+    - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-133 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-132 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-132 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, happened: T-131 11:00 }
     - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-140 11:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-140 11:00 }
-    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-139 11:00 }
-    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-139 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-138 11:00 }
-    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-137 11:00 }
-    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-136 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-136 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-134 09:00, mode: in-room, happened: T-141 09:10 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-135 09:15 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-134 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-134 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-134 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-134 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-134 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-134 10:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-133 11:00 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We reviewed our records and spoke to both assessors. Each assessment was on time, and Maureen's wishes were recorded.", "The care agency's returns still showed two visits a day. We will visit within a week whenever care ends."], when: T-98 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-98 11:00 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["Maureen had a falls assessment on the day that she came to us. We wrote to her GP and her care agency before she left."], when: T-96 14:30 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-96 14:30 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["We ended Maureen's visits after two unanswered calls. No manager checked that decision, and we told no one.", "We had no procedure for an unanswered door. We are sorry, and will write one and train every carer in it."], when: T-94 15:45 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-94 15:45 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-130 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-130 11:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-129 11:00 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith-penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-129 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-128 11:00 }
+    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-127 11:00 }
+    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-126 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-126 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-124 09:00, mode: in-room, happened: T-131 09:10 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-125 09:15 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-124 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-123 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We reviewed our records and spoke to both assessors. Each assessment was on time, and Maureen's wishes were recorded.", "The care agency's returns still showed two visits a day. We will visit within a week whenever care ends."], when: T-88 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-88 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["Maureen had a falls assessment on the day that she came to us. We wrote to her GP and her care agency before she left."], when: T-86 14:30 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-86 14:30 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["We ended Maureen's visits after two unanswered calls. No manager checked that decision, and we told no one.", "We had no procedure for an unanswered door. We are sorry, and will write one and train every carer in it."], when: T-84 15:45 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-84 15:45 }
     - by: grace-adeyemi
-      when: T-29 11:00
+      when: T-19 11:00
       attach: Review report.pdf
       review: review-1
       step: draft-report
@@ -628,27 +628,27 @@
         - "Good practice. The district nurse kept visiting, and was the first to raise a concern."
         - "Her family's view. Her son would have come at once if he had been told. He asks that no one's care ends without a call to their family."
         - "The review recommends a visit within a week of any care ending."
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-29 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-24 09:00, mode: in-room, happened: T-45 09:10 }
-    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-28 09:15 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-24 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-24 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-24 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-24 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-24 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-24 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-19 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-13 09:00, mode: in-room, happened: T-35 09:10 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-18 09:15 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-13 10:00 }
     - by: grace-adeyemi
       do: agree-actions
       review: review-1
       recommends: Visit within a week of any care ending.
-      happened: T-23 14:00
+      happened: T-12 14:00
       actions:
         - { what: Visit everyone whose care at home ends within a week., measure: 19 of 20 sampled people were seen in time., agency: mkcc, by: T+45 }
         - { what: Tell the council and the family on the day that visits stop., measure: Every ending in a quarter was reported that day., agency: org-3, by: T+35 }
-    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-21 15:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-19 11:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-12 15:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-11 11:00 }
     - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-9 09:00, mode: in-room, happened: T-40 09:10 }
-    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-22 09:15 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-12 09:15 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-9 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-9 09:00 }
     - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-9 09:00 }
@@ -667,54 +667,54 @@
     - by: grace-adeyemi
       refer: adult-rapid-review
       agency: mkcc
-      happened: T-150 10:00
-      facts: { subject: adult, subject-name: Dennis Harcourt, born: P58Y0M20D, incident-on: T-260, professional-aware: T-151 10:00, died: true, died-on: T-260, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
+      happened: T-143 10:00
+      facts: { subject: adult, subject-name: Dennis Harcourt, born: P58Y0M20D, incident-on: T-260, professional-aware: T-144 10:00, died: true, died-on: T-260, seriously-harmed: false, abuse: suspected, place: our-area, care-needs: true, worked-together: true, rough-sleeping: false, adult-in-area: true, adult-abuse-serious: false, threshold-disputed: false, other-threshold-disputed: false }
       relatives:
         - details: { name: Paula Whitby, relationship: sister, household: false }
       answers: { reason: "Dennis died in hospital after his care agency twice had no care plan ready for his discharge. This came to light at the inquest.", line-manager: "Team manager, adult social care" }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-150 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-149 11:00 }
-    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-149 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We agreed care at home before each discharge, and booked it with Harbourlight Care (fictional)." }, happened: T-145 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Dennis was admitted three times that winter. The care agency confirmed each time that it was ready for him." }, basis: report, happened: T-145 14:20 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We accepted both bookings but wrote no care plan, so no carer was sent for four days." }, basis: report, happened: T-145 15:45 }
-    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-139 09:00, mode: in-room, happened: T-148 09:10 }
-    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-144 09:15 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-139 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-139 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-139 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-139 09:00 }
-    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Dennis had care and support needs, and neglect is suspected in his death. Care that was booked twice never began, so there is concern about how services worked together.", immediate-learning: Tell the council before any care ends., good-practice: The district nurse kept visiting. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-139 10:00 }
-    - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-139 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-138 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-138 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, happened: T-137 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-143 10:30 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-143 11:00 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-143 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We agreed care at home before each discharge, and booked it with Harbourlight Care (fictional)." }, happened: T-139 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Dennis was admitted three times that winter. The care agency confirmed each time that it was ready for him." }, basis: report, happened: T-139 14:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We accepted both bookings but wrote no care plan, so no carer was sent for four days." }, basis: report, happened: T-139 15:45 }
+    - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-133 09:00, mode: in-room, happened: T-142 09:30 }
+    - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-138 09:15 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: david-oyelaran, as: member, mode: in-room, seat: council-adults, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: take-chair, person: david-oyelaran, happened: T-133 09:00 }
+    - { by: grace-adeyemi, at: recommendation, do: decide-item, item: $item, option: sar, answers: { reasons: "Dennis had care and support needs, and neglect is suspected in his death. Care that was booked twice never began, so there is concern about how services worked together.", immediate-learning: Confirm the first care visit before each discharge., good-practice: The district nurse arranged his return to hospital. }, votes: [{ person: david-oyelaran, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-133 10:45 }
+    - { by: imran-qureshi, do: endorse, review: review-1, step: scrutineer, outcome: agrees, happened: T-133 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: outcome-to-review-group, happened: T-132 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: log-copied, happened: T-132 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: communications-and-legal, happened: T-131 11:00 }
     - { by: grace-adeyemi, do: name-family-contact, person: grace-adeyemi }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-136 11:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-136 11:00 }
-    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-135 11:00 }
-    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith.penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-135 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-134 11:00 }
-    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-133 11:00 }
-    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-132 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-132 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-130 09:00, mode: in-room, happened: T-137 09:10 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-131 09:15 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-130 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-130 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-130 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-130 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-130 09:00 }
-    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-130 10:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-129 11:00 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We booked care before each discharge, and hold the care agency's written acceptance of both bookings."], when: T-95 10:20 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-95 10:20 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["The ward rang the care agency before each discharge, and recorded that it was ready. We will name one worker to follow each discharge."], when: T-92 14:10 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-92 14:10 }
-    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["Both bookings reached an inbox that no one read at weekends, so we wrote no care plan and sent no carer.", "His sister rang us three times, and we did not pass her calls to a manager. We are sorry."], when: T-90 16:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-90 16:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told, member: relative-1, outcome: done, happened: T-130 11:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-invited, member: relative-1, outcome: done, happened: T-130 11:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: budget, amount: "6000", description: Agreed by the Review Group, happened: T-129 11:00 }
+    - { by: grace-adeyemi, do: record-candidate, review: review-1, name: Judith Penrose, address: judith-penrose@example.org, quote: "4500", answers: { reviewer-independent: true, reviewer-qualified: true }, happened: T-129 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: best-value, answers: { chosen-candidate: Judith Penrose, best-value: "Judith Penrose, whose quote is within the budget." }, basis: report, happened: T-128 11:00 }
+    - { by: grace-adeyemi, do: appoint-reviewer, review: review-1, candidate: Judith Penrose, reason: She is independent and available., happened: T-127 11:00 }
+    - { by: grace-adeyemi, attach: Terms of reference.docx, review: review-1, step: terms-drafted, document: review-terms, says: [The review covers the last two years.], when: T-126 11:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: terms-drafted, happened: T-126 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: terms-of-reference, startsAt: T-124 09:00, mode: in-room, happened: T-131 09:10 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: list-item, reference: $case, review: review-1, step: terms-of-reference, happened: T-125 09:15 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: take-chair, person: priya-nair, happened: T-124 09:00 }
+    - { by: grace-adeyemi, at: terms-of-reference, do: decide-item, item: $item, option: agreed, answers: { model: A systems review. }, votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-124 10:45 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-asked, happened: T-123 11:00 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkcc, document: management-review, says: ["We booked care before each discharge, and hold the care agency's written acceptance of both bookings."], when: T-89 10:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkcc, answer: review, basis: report, happened: T-89 10:20 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: mkuh, document: management-review, says: ["The ward rang the care agency before each discharge, and recorded that it was ready. We will name one worker to follow each discharge."], when: T-86 14:10 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: mkuh, answer: review, basis: report, happened: T-86 14:10 }
+    - { by: grace-adeyemi, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-3, document: management-review, says: ["Both bookings reached an inbox that no one read at weekends, so we wrote no care plan and sent no carer.", "His sister rang us three times, and we did not pass her calls to a manager. We are sorry."], when: T-84 16:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: imrs-returned, agency: org-3, answer: review, basis: report, happened: T-84 16:00 }
     - by: grace-adeyemi
-      when: T-25 11:00
+      when: T-15 11:00
       attach: Review report.pdf
       review: review-1
       step: draft-report
@@ -727,34 +727,34 @@
         - "Finding 2. His sister Paula raised her concerns with the care agency three times. Her calls did not reach a manager."
         - "Good practice. The district nurse kept visiting, and arranged his return to hospital."
         - "The review recommends that one named worker follows each discharge."
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-25 11:00 }
-    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-20 09:00, mode: in-room, happened: T-41 09:10 }
-    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-24 09:15 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-20 09:00 }
-    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, matchReason: His sister asked to be named., votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-20 10:00 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: draft-report, basis: report, happened: T-15 11:00 }
+    - { by: grace-adeyemi, call: review-group, as: final-report, startsAt: T-13 09:00, mode: in-room, happened: T-15 14:00 }
+    - { by: grace-adeyemi, at: final-report, do: list-item, reference: $case, review: review-1, step: final-report, happened: T-15 14:05 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: hazel-morton, as: member, mode: in-room, seat: council-adults, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: arrive, person: tom-ferris, as: member, mode: in-room, seat: police, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: take-chair, person: priya-nair, happened: T-13 09:00 }
+    - { by: grace-adeyemi, at: final-report, do: decide-item, item: $item, option: signed-off, matchReason: His sister asked to be named., votes: [{ person: priya-nair, seat: hospital, ballot: aye }, { person: hazel-morton, seat: council-adults, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: tom-ferris, seat: police, ballot: aye }], happened: T-13 10:45 }
     - by: grace-adeyemi
       do: agree-actions
       review: review-1
       recommends: Have one named worker follow each discharge.
-      happened: T-19 14:00
+      happened: T-12 14:00
       actions:
         - { what: Name a worker who confirms the first care visit after each discharge., measure: 19 of 20 sampled discharges name one., agency: mkuh, by: T+50 }
         - { what: Read new bookings every day of the week., measure: Every booking has a care plan within a day., agency: org-3, by: T+40 }
-    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-17 15:00 }
-    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-15 11:00 }
-    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-5 09:00, mode: in-room, happened: T-36 09:10 }
-    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-18 09:15 }
-    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: take-chair, person: helen-marsh, happened: T-5 09:00 }
-    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, matchReason: His sister asked to be named., votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], happened: T-5 10:00 }
+    - { by: grace-adeyemi, do: record-cost, review: review-1, kind: invoice, amount: "4500", commitment: $fee, description: The reviewer's fee, happened: T-11 15:00 }
+    - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, happened: T-10 11:00 }
+    - { by: grace-adeyemi, call: mktsp, as: partnership-considers, startsAt: T-9 09:00, mode: in-room, happened: T-12 15:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: list-item, reference: $case, review: review-1, step: partnership-considers, happened: T-12 15:05 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: take-chair, person: helen-marsh, happened: T-9 09:00 }
+    - { by: grace-adeyemi, at: partnership-considers, do: decide-item, item: $item, option: considered, matchReason: His sister asked to be named., votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], happened: T-9 10:45 }
     - { by: grace-adeyemi, do: record-contact, review: review-1, step: family-told-date, member: relative-1, outcome: done, happened: T-3 11:00 }
     - { by: grace-adeyemi, do: prepare-release, review: review-1, step: publication, title: "Safeguarding Adult Review: Adult Birch", summary: "This fictional review is about Birch, who was discharged from hospital twice without a care plan. It recommends that one named worker follows each discharge.", reviewer: Judith Penrose, when: T-1 13:50 }
 

@@ -2,11 +2,14 @@
 # questions that an appointment asks. Organisations get the ids org-1, org-2 and so on, in this order. A person with
 # no post or seat is a contact for their agency or organisation. A person with no agency is a reviewer, who gets their
 # role when a case script appoints them. The first page describes both kinds by "listed as" until they are seeded.
+# "invited" is a person who has yet to accept their invitation.
 # The partnerships are seeded in this order. Only an organisation marked "(fictional)" may be late or criticised in a script.
 # The board sees its late work under the name of its agency, so that must be a kind of body and not a real one.
 
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
+  telephone: 01632 960 100
+  invited: { name: Nora Blake, email: nora.blake@example.org, telephone: 01632 960 001 }
   organisations:
     - { agency: education, name: Tansy Park Academy (fictional) }
     - { agency: general-practice, name: Willow Bridge Surgery (fictional) }
@@ -42,10 +45,13 @@
     - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
     - { id: hazel-morton, name: Hazel Morton, agency: mkcc, seats: [review-group/council-adults] }
     - { id: miriam-aldous, name: Miriam Aldous, listed as: Independent Reviewer }
+    - { id: judith-penrose, name: Judith Penrose, listed as: Independent Reviewer }
     - { id: petra-wynne, name: Petra Wynne, agency: org-3, listed as: Harbourlight Care (fictional) }
 
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"
+  telephone: 01632 960 092
+  invited: { name: Colette Rudge, email: colette.rudge@example.org, telephone: 01632 960 002 }
   organisations:
     - { agency: education, name: Furnace Hill Primary School (fictional) }
     - { agency: voluntary-sector, name: Brackenfield Support (fictional) }
@@ -68,6 +74,8 @@
 
 - partnership: stockport
   address: "Safeguarding Children Unit\n3 Example Square\nStockport"
+  telephone: 01632 960 093
+  invited: { name: Idris Hallam, email: idris.hallam@example.org, telephone: 01632 960 003 }
   organisations:
     - { agency: voluntary-sector, name: Goytside Family Support (fictional) }
   people:
@@ -82,6 +90,8 @@
 
 - partnership: kent
   address: "Partnership Team\n4 Example Road\nMaidstone"
+  telephone: 01632 960 094
+  invited: { name: Wendy Sorrell, email: wendy.sorrell@example.org, telephone: 01632 960 004 }
   organisations:
     - { agency: education, name: Hopfield Primary School (fictional) }
     - { agency: general-practice, name: Oast Lane Surgery (fictional) }

@@ -30,11 +30,11 @@ records:
   mk-together:
     - what: last year's contributions
       lines:
-        - { by: grace-adeyemi, matter: agency-contributions, answers: { title: Last year’s contributions (fictional), financial-year: $last-year }, happened: T-45 }
-        - { by: grace-adeyemi, attach: Statement of contributions.pdf, review: review-1, step: contributions-proposed, document: contributions-statement, says: [A fictional statement.], when: T-44 }
+        - { by: grace-adeyemi, matter: agency-contributions, answers: { title: Last year’s contributions (fictional), financial-year: $last-year }, happened: T-21 }
+        - { by: grace-adeyemi, attach: Statement of contributions.pdf, review: review-1, step: contributions-proposed, document: contributions-statement, says: [A fictional statement.], when: T-20 }
         - by: grace-adeyemi
           do: do-step
-          happened: T-44
+          happened: T-20
           review: review-1
           step: contributions-proposed
           answers:
@@ -42,15 +42,15 @@ records:
               - { contributor: The council, contribution: "172000" }
               - { contributor: The integrated care board, contribution: "96000" }
               - { contributor: The police, contribution: "48000" }
-        - { by: grace-adeyemi, call: mktsp, as: board, startsAt: T-40 09:00, mode: in-room, basis: report, happened: T-41 09:10, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: list-item, reference: $case, review: review-1, step: contributions-agreed, basis: report, happened: T-41 09:15, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: take-chair, person: helen-marsh, basis: report, happened: T-40 09:00, when: T-40 14:00 }
-        - { by: grace-adeyemi, at: board, do: decide-item, item: $item, option: agreed, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], basis: report, happened: T-40 10:00, when: T-40 14:00 }
+        - { by: grace-adeyemi, call: mktsp, as: board, startsAt: T-9 09:00, mode: in-room, happened: T-19 09:10 }
+        - { by: grace-adeyemi, at: board, do: list-item, reference: $case, review: review-1, step: contributions-agreed, happened: T-19 09:15 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: helen-marsh, as: member, mode: in-room, seat: council-children, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: susan-bright, as: member, mode: in-room, seat: health, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: karen-shaw, as: member, mode: in-room, seat: police, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: priya-nair, as: member, mode: in-room, seat: hospital, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: arrive, person: colin-west, as: member, mode: in-room, seat: mental-health, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: take-chair, person: helen-marsh, happened: T-9 09:00 }
+        - { by: grace-adeyemi, at: board, do: decide-item, item: $item, option: agreed, votes: [{ person: helen-marsh, seat: council-children, ballot: aye }, { person: susan-bright, seat: health, ballot: aye }, { person: karen-shaw, seat: police, ballot: aye }, { person: priya-nair, seat: hospital, ballot: aye }, { person: colin-west, seat: mental-health, ballot: aye }], happened: T-9 11:15 }
 
 texts:
   foreword: |

@@ -15,15 +15,19 @@ record DemoDirectory(LetterheadService letterheads, OrganisationService organisa
   void seed(TenantUser manager, String file) {
     for (JsonNode partnership :
         DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read(file))) {
-      addLetterhead(manager, partnership.path("address").asText());
+      addLetterhead(manager, partnership);
       partnership.path("organisations").forEach(each -> addOrganisation(manager, each));
     }
   }
 
-  private void addLetterhead(TenantUser manager, String address) {
+  private void addLetterhead(TenantUser manager, JsonNode partnership) {
     LetterheadService.Update letterhead =
         new LetterheadService.Update(
-            address, "01632 960 100", "business.unit@example.org", Optional.empty(), false);
+            partnership.path("address").asText(),
+            partnership.path("telephone").asText(),
+            "business.unit@example.org",
+            Optional.empty(),
+            false);
     DemoScriptRunner.requireSuccess(letterheads.save(manager, letterhead));
   }
 

@@ -21,8 +21,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /**
- * Adds the scrutineer's audits and decisions to audit, two fictional partnerships, and three years
- * of imported history for every partnership.
+ * Adds the scrutineer's audits, two fictional partnerships, and three years of imported history for
+ * every partnership.
  */
 record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
 
@@ -44,10 +44,9 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
         .seed(partnership);
   }
 
-  /** Opens the partnership if it is fictional, and adds its decisions. Throws if refused. */
+  /** Opens the partnership and plays its past, if it is fictional. Throws if refused. */
   void seed(PartnershipId partnership) {
     DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("fictional")).forEach(this::open);
-    runScripts(partnership, DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("decisions")));
   }
 
   private void open(JsonNode fictional) {
@@ -75,6 +74,7 @@ record DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSe
       execute(manager, new PersonCommand.NamePerson(user.person(), user.name(), address));
       user.holds().forEach(role -> execute(manager, role.toCommand(since)));
     }
+    users.forEach(user -> execute(manager, user.telephoneCommand()));
     DemoPrivacyNotice.seed(casework.privacyNotices(), manager);
     requireNone(seeder.playPast(partnership, manager(partnership).framework()));
     runScripts(partnership, fictional.path("cases"));

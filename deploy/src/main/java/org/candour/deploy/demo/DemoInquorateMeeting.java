@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.common.savedforms.PreparedDraft;
 
 /**
  * The meeting at which a visitor sees a decision refused for want of a quorum.
@@ -54,6 +56,14 @@ record DemoInquorateMeeting(Casework casework, DemoSeeder seeder) {
                         meeting.status().body(),
                         meeting.status().meeting(),
                         item.item()));
+  }
+
+  /** Fills in the item's decision as the clerk's draft, so that only the quorum is in the way. */
+  void draftDecision(String path) {
+    Map<String, List<String>> answers = new HashMap<>();
+    DATA.path("draft").forEachEntry((field, value) -> answers.put(field, List.of(value.asText())));
+    new PreparedDraft(path, DATA.path("draft title").asText(), answers)
+        .saveFor(CLERK, casework.formDrafts());
   }
 
   /** Refers a new case and starts its meeting. Returns the reason if the script stopped early. */

@@ -1,5 +1,6 @@
 package org.candour.deploy.demo;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,10 +64,14 @@ public class DemoPartnershipWriter {
    * lost. Returns a reason for each script that stopped early.
    */
   public List<String> write(PartnershipId partnership) {
-    return NestedTransactionStore.use(store, nested -> write(partnership, nested));
+    return writeWithout(partnership, List.of());
   }
 
-  private List<String> write(PartnershipId partnership, Store nested) {
+  List<String> writeWithout(PartnershipId partnership, List<JsonNode> scripts) {
+    return NestedTransactionStore.use(store, nested -> write(partnership, scripts, nested));
+  }
+
+  private List<String> write(PartnershipId partnership, List<JsonNode> leftOut, Store nested) {
     if (nested.inTransaction(tx -> tx.partnerships().find(partnership)).isPresent()) {
       return List.of();
     }
@@ -87,7 +92,7 @@ public class DemoPartnershipWriter {
             new PublicPageService(nested, cache, clock, files),
             new QuestionService(nested, cache, clock, files),
             new LogService(nested, cache, clock, files));
-    DemoPast past = new DemoPast(partnership, clock);
+    DemoPast past = new DemoPast(partnership, clock, leftOut);
     DemoSeeder seeder =
         new DemoSeeder(config, provisioner, casework, documents, clock, Optional.of(past));
 

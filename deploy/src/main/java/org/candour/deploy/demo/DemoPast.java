@@ -22,8 +22,8 @@ import org.candour.domain.time.LondonTime;
  *
  * <p>A line's time is its {@code happened} or {@code when}, or else that of the line before. Cases
  * share the journals of their groups, whose times may only rise, so the lines of all scripts are
- * merged by time. The cases are opened first, in the scripts' order, which numbers and lists them.
- * Other work is merged with the lines.
+ * merged by time. That also numbers the cases in the order of their referrals. Other work is merged
+ * with the lines.
  */
 final class DemoPast implements DemoTimeline {
   private static final Duration SETTING_UP = Duration.ofDays(7);
@@ -44,18 +44,15 @@ final class DemoPast implements DemoTimeline {
     JsonNode content() {
       return script.path("lines").get(index);
     }
-
-    boolean opensCase() {
-      return index == 0 && (content().has("refer") || content().has("matter"));
-    }
   }
 
-  DemoPast(PartnershipId partnership, DemoClock clock) {
+  DemoPast(PartnershipId partnership, DemoClock clock, List<JsonNode> leftOut) {
     this.clock = clock;
     this.dates =
         new DemoScriptDates(
             LondonTime.dayOf(clock.instant()), BankHolidays.of(BankHolidays.ENGLAND_AND_WALES));
-    this.scripts = scriptsOf(partnership);
+    this.scripts =
+        scriptsOf(partnership).stream().filter(script -> !leftOut.contains(script)).toList();
     scripts.forEach(this::addLines);
   }
 
@@ -69,7 +66,7 @@ final class DemoPast implements DemoTimeline {
     Stream<JsonNode> later =
         Stream.of(
                 itemsOf(partnership, "audits"),
-                itemsOf(partnership, "decisions"),
+                backgroundOf(partnership),
                 DemoDataFiles.read("learning").path(id).valueStream(),
                 DemoDataFiles.read("reports").path("records").path(id).valueStream())
             .flatMap(Function.identity());
@@ -80,6 +77,13 @@ final class DemoPast implements DemoTimeline {
     return Stream.of(cases, later.filter(this::beginsInPast), inquorate)
         .flatMap(Function.identity())
         .toList();
+  }
+
+  /**
+   * Returns the scripts for closed cases and ordinary meetings, on which no other script relies.
+   */
+  static Stream<JsonNode> backgroundOf(PartnershipId partnership) {
+    return Stream.concat(DemoDecisions.of(partnership), itemsOf(partnership, "meetings"));
   }
 
   private static Stream<JsonNode> itemsOf(PartnershipId partnership, String file) {
@@ -131,13 +135,7 @@ final class DemoPast implements DemoTimeline {
     List<String> stoppedEarly = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     for (Line line : lines) {
-      Runnable work = () -> run(line, running).ifPresent(stoppedEarly::add);
-      if (line.opensCase()) {
-        line.time().ifPresentOrElse(clock::putBackTo, clock::returnToPresent);
-        work.run();
-      } else {
-        steps.add(new Step(line.time(), work));
-      }
+      steps.add(new Step(line.time(), () -> run(line, running).ifPresent(stoppedEarly::add)));
     }
     steps.addAll(otherWork);
     steps.sort(Comparator.comparing(step -> step.time().orElse(Instant.MAX)));

@@ -15,6 +15,7 @@ import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.ChaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LeadCommand;
@@ -25,22 +26,25 @@ import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.business.BusinessService;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.application.work.waiting.WaitingItem;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.tenancy.PersonId;
 
 /**
  * Runs the demo script lines for day-to-day work on an existing case: {@code save} a draft return,
  * {@code attach} a file, write a private {@code note}, {@code report} on an action, write, send or
- * return a meeting's {@code minutes}, send a meeting {@code pack}, ask a {@code question}, add a
- * {@code shared note}, add to the business unit's {@code log}, hand over the {@code lead}, record
- * that an agency was {@code called}, write a {@code report section} and send the {@code report to}
- * its chair.
+ * return a meeting's {@code minutes}, send a meeting {@code pack}, have its other items {@code
+ * noted at} a meeting, ask a {@code question}, add a {@code shared note}, add to the business
+ * unit's {@code log}, hand over the {@code lead}, record that an agency was {@code called}, write a
+ * {@code report section} and send the {@code report to} its chair.
  */
 record DemoScriptActions(Casework casework, DemoDocuments files, Framework framework) {
   private static final List<String> KINDS =
@@ -51,6 +55,7 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
           "report",
           "minutes",
           "pack",
+          "noted at",
           "question",
           "shared note",
           "log",
@@ -84,6 +89,8 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
       report(user, JsonRequest.of(line), in.reference());
     } else if (line.has("minutes")) {
       minutes(user, JsonRequest.of(line), in.meeting(line.path("minutes").asText()));
+    } else if (line.has("noted at")) {
+      noteItems(user, in.meeting(line.path("noted at").asText()));
     } else if (line.has("question")) {
       ask(user, JsonRequest.of(line), in.reference());
     } else if (line.has("lead")) {
@@ -111,6 +118,21 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     } else {
       files.pack(user, in.meeting(line.path("pack").asText()));
     }
+  }
+
+  /** Notes every item of ordinary business that the meeting has yet to take. */
+  private void noteItems(TenantUser user, PackTarget.OfMeeting of) {
+    BusinessService business = casework.business();
+    business.view(user, of.body(), of.meeting()).orElseThrow().items().stream()
+        .map(BusinessView.Item::item)
+        .filter(item -> !item.isTaken())
+        .map(
+            item ->
+                new BusinessCommand.CloseItem(item.id(), ItemOutcome.NOTED, Optional.empty(), ""))
+        .forEach(
+            note ->
+                DemoScriptRunner.requireSuccess(
+                    business.execute(user, of.body(), of.meeting(), note, CommandOptions.now())));
   }
 
   private void log(TenantUser user, JsonRequest json, String reference) {

@@ -3,9 +3,11 @@ package org.candour.deploy.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.api.assurance.audit.AuditCommandParser;
 import org.candour.api.cases.CaseCommandParser;
@@ -21,6 +23,7 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CaseCommand;
@@ -56,8 +59,13 @@ import org.candour.engine.commission.Commission;
  * own day as {@code $that-day}. {@link DemoScriptActions} handles the other kinds of line. {@code
  * when} dates a line for {@link DemoPast} alone, as {@code happened} does for a line that could
  * also be reported afterwards.
+ *
+ * <p>A script that calls a meeting which another has called for the same time joins that meeting,
+ * and leaves its attendance to the other script.
  */
 final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
+  private static final Set<String> ATTENDANCE = Set.of("arrive", "take-chair");
+
   private final Casework casework;
   private final PartnershipId partnership;
   private final Framework framework;
@@ -65,6 +73,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final DemoScriptActions actions;
   private final DemoDocuments documents;
   private final DemoLearningLines learning;
+  private final DemoMeetingBook book;
+  private final Set<String> joined = new HashSet<>();
   private final Map<String, String> variables = new HashMap<>();
   private final Map<String, String> bodies = new HashMap<>();
 
@@ -73,7 +83,9 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
       DemoDocuments documents,
       PartnershipId partnership,
       Framework framework,
-      DemoScriptDates dates) {
+      DemoScriptDates dates,
+      DemoMeetingBook book) {
+    this.book = book;
     this.casework = casework;
     this.partnership = partnership;
     this.framework = framework;
@@ -148,7 +160,10 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     } else if (line.has("agenda")) {
       business(user, meeting(take(line, "agenda")), line);
     } else if (line.has("at")) {
-      atMeeting(user, take(line, "at"), JsonRequest.of(line));
+      String as = take(line, "at");
+      if (!joined.contains(as) || !ATTENDANCE.contains(line.path("do").asText())) {
+        atMeeting(user, as, JsonRequest.of(line));
+      }
     } else if (line.has("refer")) {
       line.put("type", take(line, "refer"));
       refer(user, JsonRequest.of(line));
@@ -261,10 +276,15 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
-    MeetingView view =
-        requireSuccess(
-            casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options));
-    variables.put(as, view.status().meeting());
+    if (book.find(body, calls.startsAt()).isPresent()) {
+      joined.add(as);
+    } else {
+      MeetingView view =
+          requireSuccess(
+              casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options));
+      book.add(body, calls.startsAt(), view.status().meeting());
+    }
+    variables.put(as, book.find(body, calls.startsAt()).orElseThrow());
     bodies.put(as, body);
   }
 
@@ -312,12 +332,37 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     PackTarget.OfMeeting of = meeting(as);
-    MeetingView view =
-        requireSuccess(
-            casework.meetings().execute(user, of.body(), of.meeting(), command, options));
-    view.status().items().stream()
-        .reduce((first, second) -> second)
-        .ifPresent(item -> variables.put("$item", item.item()));
+    if (command instanceof AgendaCommand.ListItem listing) {
+      // A matter is put on the agenda by itself, if its group's next meeting is already booked.
+      Optional<String> listed =
+          joined.contains(as)
+              ? casework
+                  .meetings()
+                  .view(user, of.body(), of.meeting())
+                  .flatMap(view -> itemOf(listing, view))
+              : Optional.empty();
+      variables.put(
+          "$item",
+          listed.or(() -> itemOf(listing, execute(user, of, command, options))).orElseThrow());
+    } else {
+      execute(user, of, command, options);
+    }
+  }
+
+  private MeetingView execute(
+      TenantUser user, PackTarget.OfMeeting of, MeetingCommand command, CommandOptions options) {
+    return requireSuccess(
+        casework.meetings().execute(user, of.body(), of.meeting(), command, options));
+  }
+
+  private Optional<String> itemOf(AgendaCommand.ListItem listing, MeetingView view) {
+    return view.status().items().stream()
+        .filter(item -> item.step().equals(listing.step()))
+        .filter(
+            item ->
+                view.label(item).filter(label -> label.reference().equals(reference())).isPresent())
+        .map(item -> item.item())
+        .findFirst();
   }
 
   @Override

@@ -37,9 +37,6 @@ import org.eclipse.microprofile.config.Config;
 public class DemoSeeder {
   private static final Logger LOG = Logger.getLogger(DemoSeeder.class.getName());
 
-  /** Ofcom reserves numbers that start with 01632 960 for fiction. */
-  private static final int FIRST_TELEPHONE_LINE = 101;
-
   private static final String CONTACT_DETAILS = "T-1 17:00";
 
   private final Config config;
@@ -104,6 +101,7 @@ public class DemoSeeder {
       return List.of();
     }
     addPeople(partnership);
+    addTelephoneNumbers(partnership);
     // Addresses come last, so that no one is emailed about the past.
     if (past.isPresent()) {
       past.get().at(CONTACT_DETAILS, () -> addContactDetails(partnership, holders(partnership)));
@@ -116,8 +114,9 @@ public class DemoSeeder {
 
   /** Plays the past, if there is one. Returns a reason for each script that stopped early. */
   List<String> playPast(PartnershipId partnership, Framework framework) {
+    DemoMeetingBook book = new DemoMeetingBook();
     Function<DemoScriptDates, DemoScriptRunner> newRunner =
-        dates -> new DemoScriptRunner(casework, documents, partnership, framework, dates);
+        dates -> new DemoScriptRunner(casework, documents, partnership, framework, dates, book);
     return past.map(scripts -> scripts.play(newRunner)).orElse(List.of());
   }
 
@@ -127,8 +126,16 @@ public class DemoSeeder {
   }
 
   /**
-   * Gives each user an example email address and telephone number, and adds one pending invitation.
+   * Done before any meeting is booked, because each change to a person revisits the invitations.
    */
+  private void addTelephoneNumbers(PartnershipId partnership) {
+    TenantUser by = new TenantUser(partnership, manager(partnership).person());
+    DemoUser.all().stream()
+        .filter(user -> user.partnership().equals(partnership))
+        .forEach(user -> execute(by, user.telephoneCommand()));
+  }
+
+  /** Gives each user an example email address, and adds one pending invitation. */
   private void addContactDetails(PartnershipId partnership, List<InitialAppointment> holders) {
     InitialAppointment manager = manager(partnership);
     TenantUser by = new TenantUser(partnership, manager.person());
@@ -140,20 +147,15 @@ public class DemoSeeder {
                 by,
                 new PersonCommand.NamePerson(
                     person, name, Optional.of(person.value() + "@example.org"))));
-    int line = FIRST_TELEPHONE_LINE;
-    for (PersonId person : names.keySet()) {
-      execute(
-          by,
-          new PersonCommand.SetContactDetails(
-              person, Optional.of("01632 960 " + line++), Optional.empty()));
-    }
+    JsonNode invited =
+        DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("people")).get(0).path("invited");
     String agency = manager.agency();
     execute(
         by,
         new InvitationCommand.InvitePerson(
-            "Nora Blake",
-            "nora.blake@example.org",
-            Optional.of("01632 960 001"),
+            invited.path("name").asText(),
+            invited.path("email").asText(),
+            Optional.of(invited.path("telephone").asText()),
             agency,
             new WorksFor(agency),
             LondonTime.dayOf(clock.instant()),
@@ -260,6 +262,7 @@ public class DemoSeeder {
     DemoScriptDates dates =
         new DemoScriptDates(
             LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
+    DemoMeetingBook book = new DemoMeetingBook();
     List<String> endedEarly = new ArrayList<>();
     for (JsonNode invented : scripts) {
       if (past.filter(earlier -> earlier.hasPlayed(invented)).isPresent()) {
@@ -267,7 +270,7 @@ public class DemoSeeder {
       }
 
       try {
-        new DemoScriptRunner(casework, documents, partnership, framework, dates)
+        new DemoScriptRunner(casework, documents, partnership, framework, dates, book)
             .run(invented.path("lines"));
       } catch (IllegalStateException e) {
         endedEarly.add(invented.path("what").asText() + ": " + e.getMessage());

@@ -120,12 +120,13 @@ public class DemoSignInProvider implements DemoSignIns {
   /** One visitor at a time, so that two do not each start a meeting. */
   private synchronized Optional<String> inquorateMeeting() throws InterruptedException {
     Optional<String> underWay = meeting.find();
-    // A write could time out on a lock that seeding holds.
-    if (underWay.isPresent() || !queue.awaitUnlessStalled(partnership -> true)) {
-      return underWay;
+    // A script could time out on a lock that seeding holds.
+    if (underWay.isEmpty() && queue.awaitUnlessStalled(partnership -> true)) {
+      meeting.start().forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
+      underWay = meeting.find();
     }
-    meeting.start().forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
-    return meeting.find();
+    underWay.ifPresent(meeting::draftDecision);
+    return underWay;
   }
 
   /** A partnership that is still to be seeded will start on its bundled policy. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.common.command.PersonCommand;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -26,6 +27,9 @@ record DemoUser(
     String listedAs) {
   private static final List<DemoUser> BUNDLED = in("people");
   private static final List<DemoUser> FICTIONAL = in("fictional");
+
+  /** Ofcom reserves numbers that start with 01632 960 for fiction. */
+  private static final int FIRST_TELEPHONE_LINE = 101;
 
   DemoUser {
     holds = List.copyOf(holds);
@@ -53,6 +57,13 @@ record DemoUser(
 
   String emailAddress() {
     return person.value() + "@example.org";
+  }
+
+  /** Gives the person a number of their own, which is the same in each of their partnerships. */
+  PersonCommand.SetContactDetails telephoneCommand() {
+    int line = FIRST_TELEPHONE_LINE + everyone().map(DemoUser::person).toList().indexOf(person);
+    return new PersonCommand.SetContactDetails(
+        person, Optional.of("01632 960 " + line), Optional.empty());
   }
 
   /** Describes the roles that the user will have once their partnership is seeded. */

@@ -90,12 +90,12 @@ class PageBudgetTest {
 
   private static final List<Reader> READERS =
       List.of(
-          new Reader(PrimaryRole.BUSINESS_UNIT, "grace-adeyemi", "MK-2026-0002"),
-          new Reader(PrimaryRole.CHAIR, "susan-bright", "MK-2026-0002"),
-          new Reader(PrimaryRole.MEMBER, "tom-ferris", "MK-2026-0002"),
-          new Reader(PrimaryRole.AGENCY_CONTACT, "nina-calloway", "MK-2026-0002"),
-          new Reader(PrimaryRole.REVIEWER, "miriam-aldous", "MK-2026-0003"),
-          new Reader(PrimaryRole.SCRUTINEER, "imran-qureshi", "MK-2026-0004"));
+          new Reader(PrimaryRole.BUSINESS_UNIT, "grace-adeyemi", "MK-2026-0003"),
+          new Reader(PrimaryRole.CHAIR, "susan-bright", "MK-2026-0003"),
+          new Reader(PrimaryRole.MEMBER, "tom-ferris", "MK-2026-0003"),
+          new Reader(PrimaryRole.AGENCY_CONTACT, "nina-calloway", "MK-2026-0003"),
+          new Reader(PrimaryRole.REVIEWER, "miriam-aldous", "MK-2026-0001"),
+          new Reader(PrimaryRole.SCRUTINEER, "imran-qureshi", "MK-2026-0002"));
 
   private record Request(Page page, Reader reader) {
     Cost measure() {

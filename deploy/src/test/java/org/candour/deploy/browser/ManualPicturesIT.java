@@ -15,6 +15,7 @@ import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.rendering.PDFRenderer;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.SoftAssertions;
 import org.candour.deploy.launch.MailingDemo;
 import org.candour.deploy.launch.Polling;
@@ -85,9 +86,12 @@ class ManualPicturesIT extends BrowserTest {
   private void ofARefusal() {
     page.navigate("/sign-in");
     page.locator(".cd-role:has-text('Not quorate') button").click();
-    page.getByLabel("No", new Page.GetByLabelOptions().setExact(true)).check();
-    page.check("#option");
     page.click("button[value=decide]");
+    softly
+        .assertThat(page.locator(".govuk-error-summary__list > li").allInnerTexts())
+        .as("the reasons that the README's steps show")
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .containsOnlyOnce("the police");
     page.locator(".govuk-error-summary summary").first().click();
 
     page.evaluate("window.scrollTo(0, 0)");

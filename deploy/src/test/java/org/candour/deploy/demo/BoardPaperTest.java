@@ -58,7 +58,7 @@ class BoardPaperTest {
               "for the MK Together Team to book the meeting to sign off the action plan.",
               "It has also waited 10 months for the Review Group to complete the learning bulletin.",
               "MK-2026-0007",
-              "to sign off the action plan. Its report was signed off on 12 May 2026, but is not published.",
+              "to sign off the action plan. Its report was signed off on 21 May 2026, but is not published.",
               "for the MK Together Team to publish the report",
               "4 actions owned by ",
               "are overdue.",

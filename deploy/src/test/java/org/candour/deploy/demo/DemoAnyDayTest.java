@@ -53,8 +53,9 @@ class DemoAnyDayTest {
       Casework casework = installation.at(clock.instant());
       DemoRolesTest.assertWorkIsWaiting(casework, start);
       assertThat(casework.partnerships().of(new PersonId("imran-qureshi"))).hasSize(4);
-      DemoSeeder seeder = new DemoFixture(installation, clock.instant()).seeder;
-      assertThat(new DemoInquorateMeeting(casework, seeder).find()).isPresent();
+      DemoFixture demo = new DemoFixture(installation, clock.instant());
+      assertThat(new DemoInquorateMeeting(casework, demo.seeder).find()).isPresent();
+      new DemoCredibility(demo).assertAll();
       assertOverviewHasFigures(casework);
       assertLastYearsReportHasFigures(casework);
       DemoDeathReviewTest.assertUnderWay(casework);

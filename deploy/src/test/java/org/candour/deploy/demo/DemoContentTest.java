@@ -64,7 +64,6 @@ class DemoContentTest {
             partnership -> {
               DemoHistory history = new DemoHistory(demo.provisioner, casework, demo.seeder);
               history.plan(partnership, new ImmediateTimeline(demo.clock));
-              history.seed(partnership);
             });
 
     demo.packPdfs.run("node", true);
@@ -107,24 +106,6 @@ class DemoContentTest {
     assertThat(actions).anyMatch(action -> action.effect().isPresent());
     assertThat(actions.stream().filter(action -> !action.onTime().orElse(true)))
         .hasSizeLessThan(actions.size() / 5);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"kent", "wrenfield", "carrowby"})
-  void the_scrutineer_has_a_live_decision_to_take_no_further_action(String partnership) {
-    PartnershipId id = new PartnershipId(partnership);
-    if (!demo.provisioner.bundled().contains(id)) {
-      new DemoHistory(demo.provisioner, casework, demo.seeder).seed(id);
-    }
-
-    assertThat(
-            demo.read(
-                    Values.user(partnership, "imran-qureshi"),
-                    request -> new ReviewSummaryQuery(request).read())
-                .reviews())
-        .filteredOn(review -> !review.imported() && review.decided().isPresent())
-        .anyMatch(
-            review -> review.decision().orElseThrow().concepts().contains("no-further-action"));
   }
 
   @Test

@@ -19,6 +19,7 @@ import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.common.command.AgendaCommand;
 import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommissionCommand;
 import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
 import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
 import org.candour.application.common.command.TenantUser;
@@ -30,6 +31,7 @@ import org.candour.deploy.fixture.ManualClock;
 import org.candour.deploy.fixture.TestNode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CommissionEvent.CostKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -89,13 +91,19 @@ public class DemoFixture extends TestNode implements AutoCloseable {
     return copy;
   }
 
-  /** Writes one partnership as a new demo does, with its imported history, learning and reports. */
+  /**
+   * Writes one partnership as a new demo does, with its imported history, learning and reports. Its
+   * background of closed cases and ordinary meetings is left out, because page budgets are measured
+   * on a fixed mix of cases.
+   */
   public static DemoFixture withHistory(TestDatabase database, PartnershipId partnership)
       throws Exception {
     DemoFixture demo = new DemoFixture(InstallationFixture.on(database), SEEDED);
     DemoPartnershipWriter writer =
         new DemoPartnershipWriter(null, demo.store, InstallationFixture.TEXTS, demo.clock, STORAGE);
-    assertThat(writer.write(partnership)).as("scripts that stopped early").isEmpty();
+    assertThat(writer.writeWithout(partnership, DemoPast.backgroundOf(partnership).toList()))
+        .as("scripts that stopped early")
+        .isEmpty();
     return demo;
   }
 
@@ -110,7 +118,9 @@ public class DemoFixture extends TestNode implements AutoCloseable {
   public String run(PartnershipId partnership, JsonNode lines) {
     Framework framework = provisioner.framework(partnership);
     var dates = new DemoScriptDates(clock.today(), BankHolidays.of(framework.bankHolidays()));
-    var runner = new DemoScriptRunner(casework, documents, partnership, framework, dates);
+    var runner =
+        new DemoScriptRunner(
+            casework, documents, partnership, framework, dates, new DemoMeetingBook());
     runner.run(lines);
     return runner.reference();
   }
@@ -149,6 +159,14 @@ public class DemoFixture extends TestNode implements AutoCloseable {
     String item = atMeeting(clerk, "delivery", meeting, chair).status().items().get(0).item();
     var decision = new AgendaCommand.DecideItem(item, option, answers, List.of(), Optional.empty());
     atMeeting(clerk, "delivery", meeting, decision);
+  }
+
+  /** Records an invoice that takes Raymond Tolley's review £500 over its budget. */
+  void overspend(TenantUser manager, String reference) {
+    var invoice =
+        new CommissionCommand.RecordCost(
+            "review-1", CostKind.INVOICE, 230_000, Optional.empty(), Optional.of("Room hire"));
+    done(casework.commissions().execute(manager, reference, invoice, NOW));
   }
 
   /** Takes every decided case of the last three years into a blind sample. */

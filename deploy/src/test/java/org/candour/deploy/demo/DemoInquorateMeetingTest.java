@@ -81,6 +81,22 @@ class DemoInquorateMeetingTest {
   }
 
   @Test
+  void gives_the_clerk_one_draft_of_the_decision_however_many_visitors_come() {
+    String path = started();
+
+    meeting.draftDecision(path);
+    meeting.draftDecision(path);
+
+    assertThat(demo.casework.formDrafts().of(CLERK, id -> true))
+        .singleElement()
+        .satisfies(
+            draft -> {
+              assertThat(draft.address()).isEqualTo(path);
+              assertThat(draft.fields()).containsEntry("option", List.of("cspr"));
+            });
+  }
+
+  @Test
   void is_replaced_once_its_day_is_over() {
     String first = started();
     demo.waitDays(1);

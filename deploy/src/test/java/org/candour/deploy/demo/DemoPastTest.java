@@ -113,22 +113,62 @@ class DemoPastTest {
   }
 
   @Test
-  void lists_the_cases_in_the_order_of_their_scripts() {
+  void lists_the_newest_referral_first() {
     List<String> references =
         Stream.of(
-                "Dennis Harcourt",
-                "Maureen Oakes",
-                "Edith Varley",
+                "Theo Ashworth",
+                "Kayla Brennan",
                 "Isla Marchetti",
                 "Raymond Tolley",
-                "Kayla Brennan",
-                "Theo Ashworth")
+                "Dennis Harcourt",
+                "Maureen Oakes",
+                "Edith Varley")
             .map(name -> demo.caseOf(MK, name))
             .toList();
 
     assertThat(demo.casework.lists().cases(MK, "", 1).rows())
         .map(ListRows.CaseRow::reference)
         .containsSubsequence(references);
+  }
+
+  @Test
+  void numbers_cases_in_the_order_of_their_referrals() {
+    new DemoCredibility(demo).assertReferencesFollowReferrals();
+  }
+
+  @Test
+  void leaves_no_item_on_a_past_agenda() {
+    new DemoCredibility(demo).assertNoItemIsLeftOnAPastAgenda();
+  }
+
+  @Test
+  void books_a_meeting_for_each_group_that_has_business() {
+    new DemoCredibility(demo).assertEachGroupWithBusinessHasAMeeting();
+  }
+
+  @Test
+  void holds_the_meetings_of_a_standing_group_weeks_apart() {
+    new DemoCredibility(demo).assertStandingGroupsMeetWeeksApart();
+  }
+
+  @Test
+  void gives_each_person_a_telephone_number_of_their_own() {
+    new DemoCredibility(demo).assertNoTelephoneNumberIsShared();
+  }
+
+  @Test
+  void has_reviewers_who_can_sign_in_and_keep_to_their_budgets() {
+    new DemoCredibility(demo).assertEveryReviewerHasAnAccountAndKeepsToBudget();
+  }
+
+  @Test
+  void has_no_task_on_home_that_has_waited_for_weeks() {
+    new DemoCredibility(demo).assertNoTaskHasWaitedLong();
+  }
+
+  @Test
+  void offers_a_joint_audit_a_sample_in_each_partnership() {
+    new DemoCredibility(demo).assertJointAuditHasASampleEverywhere();
   }
 
   @Test
@@ -346,13 +386,13 @@ class DemoPastTest {
   }
 
   @Test
-  void does_not_wait_for_the_reviewer_of_a_report_that_is_signed_off() {
+  void has_a_reviewer_who_accepted_the_appointment() {
     var commission = demo.casework.commissions().view(MK, demo.caseOf(MK, "Maureen Oakes"));
 
     assertThat(ReviewerPanel.of(commission.orElseThrow()).reviews())
         .flatMap(ReviewerPanel.Section::reviewers)
         .map(ReviewerPanel.ReviewerLine::status)
-        .containsExactly("Report signed off");
+        .containsExactly("Has access");
   }
 
   @Test

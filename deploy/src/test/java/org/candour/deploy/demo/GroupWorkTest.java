@@ -127,6 +127,7 @@ class GroupWorkTest {
   @Test
   void an_overspend_reaches_the_boards_meeting_with_its_amounts_until_it_is_withdrawn() {
     String reference = "MK-2026-0003";
+    demo.overspend(MK, reference);
     List<JournalEntry> history =
         done(step(MK, reference, "overspend-escalated", "", REPORTED)).history();
     UpcomingBusiness.Line line = item(MK, "mktsp", reference);

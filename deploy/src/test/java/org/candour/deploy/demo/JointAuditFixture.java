@@ -116,7 +116,13 @@ public record JointAuditFixture(DemoFixture demo) {
     TenantUser manager = manager(partnership);
     Framework framework = demo.caller(manager).framework();
     var dates = new DemoScriptDates(demo.clock.today(), BankHolidays.of(framework.bankHolidays()));
-    new DemoScriptRunner(demo.casework, demo.documents, manager.partnership(), framework, dates)
+    new DemoScriptRunner(
+            demo.casework,
+            demo.documents,
+            manager.partnership(),
+            framework,
+            dates,
+            new DemoMeetingBook())
         .run(lines);
   }
 

@@ -193,7 +193,7 @@ class PeriodReportTest {
   @Test
   void gives_what_reviews_cost() {
     assertThat(costs(reports.withSources(MK, new ReportKey(ANNUAL, "2026-04"))).rows())
-        .contains(List.of("Total", "£12,500"));
+        .contains(List.of("Total", "£10,200"));
   }
 
   private static ReportTable costs(Optional<PeriodReportView> report) {

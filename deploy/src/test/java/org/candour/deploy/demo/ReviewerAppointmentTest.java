@@ -12,6 +12,8 @@ import static org.candour.deploy.fixture.Values.YES;
 import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -225,6 +227,8 @@ class ReviewerAppointmentTest {
 
   @Test
   void costs_over_budget_open_the_escalation_and_an_invoice_is_not_counted_twice() {
+    assertThat(review(MANAGER).stepsOpenedByFigures()).isEmpty();
+    demo.overspend(MANAGER, reference);
     Costs costs = review(MANAGER).commission().costs();
     assertThat(costs.overspend()).isEqualTo(50_000);
     assertThat(review(MANAGER).stepsOpenedByFigures())
@@ -434,12 +438,7 @@ class ReviewerAppointmentTest {
 
   @Test
   void lists_say_that_a_review_has_no_reviewer_although_another_review_has_one() {
-    var untilDraft =
-        DemoFixture.scriptWith(MK, "publish-release")
-            .valueStream()
-            .takeWhile(line -> !line.path("step").asText().equals("draft-report"));
-    reference =
-        demo.run(MK, JsonSerialisation.MAPPER.createArrayNode().addAll(untilDraft.toList()));
+    reference = untilDraft();
     var due =
         new ProgressCommand.ExtendDeadline(
             REVIEW, "draft-report", "MK-I-10", LocalDate.of(2026, 9, 1), "Agreed.");
@@ -574,8 +573,34 @@ class ReviewerAppointmentTest {
     assertThat(warnings()).singleElement().asString().endsWith("has not been accepted yet.");
   }
 
+  /** Runs a review up to its draft report, with a reviewer who has no account yet. */
   private String untilDraft() {
-    return demo.runUntil(MK, "publish-release", line -> line.contains("\"draft-report\""));
+    ArrayNode lines = JsonSerialisation.MAPPER.createArrayNode();
+    invitingItsReviewer()
+        .valueStream()
+        .takeWhile(line -> !line.path("step").asText().equals("draft-report"))
+        .forEach(lines::add);
+    return demo.run(MK, lines);
+  }
+
+  private static JsonNode invitingItsReviewer() {
+    JsonNode lines = DemoFixture.scriptWith(MK, "publish-release");
+    lines
+        .findParents("address")
+        .forEach(candidate -> ((ObjectNode) candidate).put("address", "invited@example.org"));
+    return lines;
+  }
+
+  @Test
+  void an_invited_reviewer_is_not_awaited_once_the_report_is_signed_off() {
+    reference = demo.run(MK, invitingItsReviewer());
+
+    assertThat(
+            ReviewerPanel.of(casework.commissions().view(MANAGER, reference).orElseThrow())
+                .reviews())
+        .flatMap(ReviewerPanel.Section::reviewers)
+        .map(ReviewerPanel.ReviewerLine::status)
+        .containsExactly("Report signed off");
   }
 
   private List<String> warnings() {

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.crypto.Secret;
 import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.proof.ByteString;
 import org.candour.web.common.form.AnswerLine;
@@ -78,14 +80,26 @@ record DraftForm(EditForm form, String idPrefix) {
     for (EditForm form : EditForm.draftableIn(page)) {
       if (savesDrafts(form.element())) {
         String identity = identity(form.element(), url);
-        String hash =
-            ByteString.utf8(identity + occurrences.merge(identity, 1, Integer::sum)).sha256().hex();
         forms.add(
-            new DraftForm(
-                form, Purpose.DRAFT.idPrefix() + hash.substring(0, DraftToken.PART_LENGTH)));
+            new DraftForm(form, idPrefix(identity, occurrences.merge(identity, 1, Integer::sum))));
       }
     }
     return forms;
+  }
+
+  /** Returns the id prefix of the only form with this action, if no hidden field identifies it. */
+  static String idPrefixAt(String action) {
+    return idPrefix(identity(action, Stream.empty()), 1);
+  }
+
+  private static String idPrefix(String identity, int occurrence) {
+    String hash = ByteString.utf8(identity + occurrence).sha256().hex();
+    return Purpose.DRAFT.idPrefix() + hash.substring(0, DraftToken.PART_LENGTH);
+  }
+
+  /** Returns the id for a new window's draft. */
+  static String newId(String idPrefix) {
+    return idPrefix + Secret.generate().hash().hex().substring(0, DraftToken.PART_LENGTH);
   }
 
   /** A form that already has a token is passing on the answers of another. */
@@ -103,11 +117,15 @@ record DraftForm(EditForm form, String idPrefix) {
             ? List.of(form.attr(setting).split(" ", -1))::contains
             : name -> !NOT_IDENTIFYING.contains(name);
     String action = form.attr("action").replaceFirst("#.*", "");
-    return form.select("input[type=hidden]").stream()
-        .filter(input -> identifies.test(input.attr("name")))
-        .map(input -> input.attr("name") + "=" + input.val())
-        .sorted()
-        .collect(Collectors.joining("\n", (action.isEmpty() ? url : action) + "\n", "\n"));
+    return identity(
+        action.isEmpty() ? url : action,
+        form.select("input[type=hidden]").stream()
+            .filter(input -> identifies.test(input.attr("name")))
+            .map(input -> input.attr("name") + "=" + input.val()));
+  }
+
+  private static String identity(String action, Stream<String> fields) {
+    return fields.sorted().collect(Collectors.joining("\n", action + "\n", "\n"));
   }
 
   /** Whether any of its text areas is among these fields. */

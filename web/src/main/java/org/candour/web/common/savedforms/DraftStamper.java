@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.candour.application.common.crypto.Secret;
 import org.candour.application.people.auth.FormDraftService.Window;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.application.people.auth.SavedFormService.Purpose;
@@ -109,7 +108,7 @@ record DraftStamper(
    */
   private String append(
       String before, DraftForm form, String html, List<SavedForm> own, List<DraftNotice> notices) {
-    Window fresh = new Window(newId(form), "", "");
+    Window fresh = new Window(DraftForm.newId(form.idPrefix()), "", "");
     if (posted.isPresent() && postsHere(form)) {
       // It may be showing what was just typed, which must not be taken for the record.
       return before + withControls(form, html, new DraftToken(fresh, url, FormBaseline.UNKNOWN));
@@ -146,10 +145,6 @@ record DraftStamper(
         .filter(draft -> draft.id().equals(requested))
         .findFirst()
         .or(() -> own.stream().findFirst());
-  }
-
-  private static String newId(DraftForm form) {
-    return form.idPrefix() + Secret.generate().hash().hex().substring(0, DraftToken.PART_LENGTH);
   }
 
   private String withControls(DraftForm form, String html, DraftToken token) {
