@@ -35,9 +35,10 @@
     - { by: grace-adeyemi, noted at: last, when: T-14 15:00 }
 
 - partnership: mk-together
-  what: the next meeting of the Lead Safeguarding Partners
+  what: the next meetings of the Lead Safeguarding Partners and, after today, of the Community Safety Partnership
   lines:
     - { by: grace-adeyemi, call: lsp, as: next, startsAt: T+27 09:30, mode: remote, when: T-25 11:30 }
+    - { by: grace-adeyemi, call: csp, as: after-today, startsAt: T+60 14:00, mode: in-room, when: T-2 16:30 }
 
 - partnership: dudley
   what: the next meetings of the board and its sub group
