@@ -91,7 +91,7 @@ class ManualPicturesIT extends BrowserTest {
         .assertThat(page.locator(".govuk-error-summary__list > li").allInnerTexts())
         .as("the reasons that the README's steps show")
         .singleElement(InstanceOfAssertFactories.STRING)
-        .containsOnlyOnce("the police");
+        .containsOnlyOnce("from the police");
     page.locator(".govuk-error-summary summary").first().click();
 
     page.evaluate("window.scrollTo(0, 0)");
