@@ -77,12 +77,6 @@
                   <version>${govuk-frontend.version}</version>
                   <includes>**/dist/govuk/govuk-frontend.min.css,**/dist/govuk/govuk-frontend.min.js</includes>
                 </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>ministryofjustice__frontend</artifactId>
-                  <version>${moj-frontend.version}</version>
-                  <includes>**/moj/moj-frontend.min.css,**/moj/moj-frontend.min.js,**/moj/assets/images/icon-*</includes>
-                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -103,10 +97,6 @@
               <target>
                 <copy todir="${sheets}" flatten="true" overwrite="true">
                   <fileset dir="${webjars}/govuk-frontend/${govuk-frontend.version}/dist/govuk" includes="*.min.*"/>
-                  <fileset dir="${webjars}/ministryofjustice__frontend/${moj-frontend.version}/moj" includes="*.min.*"/>
-                </copy>
-                <copy todir="${sheets}/images" flatten="true">
-                  <fileset dir="${webjars}/ministryofjustice__frontend/${moj-frontend.version}/moj/assets/images"/>
                 </copy>
                 <replaceregexp match="@font-face\{[^}]*\}" replace="" flags="g">
                   <fileset dir="${sheets}" includes="*.css"/>

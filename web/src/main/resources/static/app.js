@@ -1,8 +1,6 @@
 import { initAll } from './ds/govuk-frontend.min.js'
-import { initAll as initMoj } from './ds/moj-frontend.min.js'
 
 initAll()
-initMoj()
 
 // browsers do not send a form again when somebody comes back to its answer: they find it at this address
 const back = document.getElementById('main-content')?.dataset.back

@@ -20,7 +20,7 @@ class Draft {
     this.id = new FormData(this.form).get('draft-state')?.split(';')[0]
     this.saved = this.content()
     this.queue = Promise.resolve()
-    this.form.classList.add('app-saves-as-typed')
+    this.form.classList.add('cd-saves-as-typed')
     this.form.addEventListener('input', () => this.typed())
   }
 
@@ -89,7 +89,7 @@ class Draft {
 
   show (message, failed) {
     if (this.status.textContent !== message) this.status.textContent = message
-    this.status.classList.toggle('app-draft-status--failed', failed)
+    this.status.classList.toggle('cd-draft-status--failed', failed)
   }
 
   // A URL that names an earlier saved form would bring that back.
@@ -102,7 +102,7 @@ class Draft {
   }
 }
 
-const drafts = [...document.querySelectorAll('.app-draft-status')].map(status => new Draft(status))
+const drafts = [...document.querySelectorAll('.cd-draft-status')].map(status => new Draft(status))
 const unsaved = () => drafts.filter(draft => draft.unsaved)
 const saveAll = () => Promise.all(unsaved().map(draft => draft.save()))
 

@@ -142,7 +142,7 @@ final class SimulatedPageUser {
   private Map<String, String> changedForm(String html) {
     Map<String, String> fields = new LinkedHashMap<>();
     Jsoup.parse(html)
-        .select("form.app-form")
+        .select("form.cd-form")
         .forms()
         .get(0)
         .formData()

@@ -36,7 +36,7 @@ abstract class AbstractPageSweep extends BrowserTest {
   String demoCase(BrowserUser user, String name) {
     user.open("/cases");
     page.locator("main #text").fill(name);
-    page.locator("main .app-search__row button").click();
+    page.locator("main .cd-find__row button").click();
     page.getByText("Show all cases").waitFor();
     return link(name).replaceAll("[?#].*", "");
   }

@@ -90,7 +90,7 @@ public record BrowserUser(Page page, String partnership) {
   /** Follows the link for this act on this step, from the case's list of all steps. */
   public void choose(String aCase, String step, String act) {
     page.navigate(aCase + "/steps");
-    page.locator(".app-tasks a[href$='/steps/" + step + "/" + act + "']").first().click();
+    page.locator(".cd-steps a[href$='/steps/" + step + "/" + act + "']").first().click();
     page.waitForURL(url -> url.contains("/steps/" + step + "/" + act));
   }
 

@@ -29,7 +29,7 @@ class DraftsIT extends BrowserTest {
     BrowserUser user = signedIn(page, "stockport", "Fiona Grant");
     String notes = newCase(user) + "/contacts/people/subject/record";
     page.navigate(notes);
-    Locator form = page.locator("form:has(.app-draft-status)").first();
+    Locator form = page.locator("form:has(.cd-draft-status)").first();
     Locator text = form.locator("textarea").first();
 
     page.route("**/kept/draft", Route::abort);

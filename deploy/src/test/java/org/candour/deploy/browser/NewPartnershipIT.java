@@ -110,12 +110,12 @@ class NewPartnershipIT extends BrowserTest {
     v.assertShows("Choose who to act as");
     assertAccessible(page);
     v.press("Partnership Team Manager");
-    String day = page.locator(".app-sandbox").innerText();
+    String day = page.locator(".cd-sandbox").innerText();
     assertTrue(day.contains("You are Partnership Team Manager"), day);
     assertAccessible(page);
-    page.locator(".app-sandbox a").click();
+    page.locator(".cd-sandbox a").click();
     v.press("1 week");
-    assertTrue(!page.locator(".app-sandbox").innerText().equals(day), day);
+    assertTrue(!page.locator(".cd-sandbox").innerText().equals(day), day);
     screenshot(page, "sandbox");
     Page other = page();
     new BrowserUser(other, "").signInAs("Grace Adeyemi");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The pages")
 @Tag("long")
 class PagesIT extends AbstractPageSweep {
-  private static final String DOORS = "section.app-door:not([aria-labelledby='p-service'])";
+  private static final String DOORS = "section.cd-door:not([aria-labelledby='p-service'])";
 
   private static final List<String> OF_A_PARTNERSHIP =
       List.of(
@@ -64,7 +64,7 @@ class PagesIT extends AbstractPageSweep {
   void load_in_every_partnership_and_each_kind_is_accessible_and_suits_a_phone() {
     Set<String> kinds = new HashSet<>();
     List<String> firstUsers =
-        fetch("/sign-in").select(DOORS + " li:first-child .app-person__name").eachText();
+        fetch("/sign-in").select(DOORS + " li:first-child .cd-door__name").eachText();
     assertThat(firstUsers).hasSizeGreaterThanOrEqualTo(4);
     for (String name : firstUsers) {
       signedIn("", name);
@@ -108,16 +108,16 @@ class PagesIT extends AbstractPageSweep {
     OF_A_PARTNERSHIP.forEach(path -> all.add(base + path));
     for (String aCase : links(base + "/cases", "tbody th a").limit(1).toList()) {
       OF_A_CASE.forEach(path -> all.add(aCase + path));
-      links(aCase + "/steps", ".app-tasks a").forEach(all::add);
+      links(aCase + "/steps", ".cd-steps a").forEach(all::add);
       links(aCase + "/documents", "a[href*='/papers/']").forEach(all::add);
     }
     all.add(links(base + "/history", "tbody th a").reduce((link, next) -> next).orElseThrow());
-    links(base + "/meetings", ".app-rows a").forEach(all::add);
+    links(base + "/meetings", ".cd-rows a").forEach(all::add);
     for (String group : links(base + "/meetings", "a[href*='/groups/']").toList()) {
       all.add(group);
       links(group, "a[href*='/duties/']").forEach(all::add);
     }
-    links(base + "/refer", ".app-rows a").forEach(all::add);
+    links(base + "/refer", ".cd-rows > li > a").forEach(all::add);
     // Links to the policy's rules differ only in their fragment, and are one page.
     return all.stream().map(url -> url.replaceFirst("#.*", "")).distinct().toList();
   }

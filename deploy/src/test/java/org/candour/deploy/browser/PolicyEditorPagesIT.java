@@ -14,7 +14,7 @@ class PolicyEditorPagesIT extends AbstractPageSweep {
     BrowserUser user = signedIn("kent", "Diane Whitlock");
     user.beginsDraft();
     check(DRAFT + "/pathway?at=reviews.rapid-review");
-    check(page.locator(".app-join a").last().getAttribute("href"));
+    check(page.locator(".cd-join a").last().getAttribute("href"));
     check(DRAFT + "/overview/panels");
     check(page.locator("main tbody th a").first().getAttribute("href"));
     check(DRAFT + "/build/reviews.rapid-review.referral.asks");

@@ -24,17 +24,17 @@ class PolicyPartsIT extends BrowserTest {
     BrowserUser v = writes(page, "kent", "Diane Whitlock");
     v.open("/policy/draft/pathway?at=reviews.rapid-review");
     assertAccessible(page);
-    page.locator(".app-join a").last().click();
+    page.locator(".cd-join a").last().click();
     assertAccessible(page);
     v.answer("type", "TASK");
     v.press("Continue");
     v.answer("name", "Thank the agencies");
     v.answer("who", "partnership-manager");
     v.press("Add this step");
-    assertEquals("Thank the agencies", page.locator(".app-step--new h3").innerText());
+    assertEquals("Thank the agencies", page.locator(".cd-step--new h3").innerText());
     page.locator("[role=alert] button").click();
     v.assertShows("The change has been undone");
-    assertEquals(0, page.locator(".app-step--new").count());
+    assertEquals(0, page.locator(".cd-step--new").count());
   }
 
   @Test

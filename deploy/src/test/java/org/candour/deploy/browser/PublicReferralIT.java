@@ -50,7 +50,7 @@ class PublicReferralIT extends BrowserTest {
     page.goBack();
     assertThat(page.locator("[name='fact-subject-name']")).hasValue("Adult Larch");
     page.locator("[name='fact-subject-name']").fill("Ada Larch");
-    assertThat(page.locator(".app-draft-status")).containsText("Draft saved");
+    assertThat(page.locator(".cd-draft-status")).containsText("Draft saved");
     page.reload();
     assertThat(page.locator("[name='fact-subject-name']")).hasValue("Ada Larch");
     assertAccessible(page);

@@ -99,7 +99,7 @@ class OverloadIT extends AbstractHttpTestCase {
   }
 
   private static String changedForm(RawHttpResponse page) {
-    FormElement form = (FormElement) Jsoup.parse(page.body()).expectFirst("form.app-form");
+    FormElement form = (FormElement) Jsoup.parse(page.body()).expectFirst("form.cd-form");
     form.expectFirst("[name=" + NAME + "]").val("Sam Reed");
     return Http.encode(
         form.formData().stream().flatMap(field -> Stream.of(field.key(), field.value())).toList());

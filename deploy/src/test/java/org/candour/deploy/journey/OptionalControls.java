@@ -28,7 +28,7 @@ final class OptionalControls {
     page.unfold("Add ");
     return page
         .shown(
-            "button:not(.govuk-button--warning), a.govuk-back-link, .cd-title a:matchesOwn(^Change$)")
+            "button:not(.govuk-button--warning), a.govuk-back-link, .cd-bar a:matchesOwn(^Change$)")
         .stream()
         // The case's banner is on every page, and is no part of the form.
         .filter(control -> control.closest(".cd-identity") == null)

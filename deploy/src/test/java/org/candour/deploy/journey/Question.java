@@ -92,7 +92,7 @@ record Question(String label, Kind kind, boolean optional, List<Element> control
           return true;
         }
       }
-      if (around.is(".app-follow-up, .app-for")) {
+      if (around.is(".cd-follow-up, .cd-for")) {
         String condition = around.child(0).text();
         return around.root().select("input[type=radio][checked]").stream()
             .noneMatch(option -> condition.contains(labelOf(option)));

@@ -16,7 +16,8 @@ record TaskFinder(CaseName name, URI home) {
   Optional<Element> linkOn(Page page, Turn turn) {
     boolean ofCase = CaseName.on(page).filter(shown -> name.isIn(shown.reference())).isPresent();
     return page
-        .shown(ofCase ? "#tasks li, .cd-tasks li, .cd-card--next" : "#tasks li, #tasks .cd-card")
+        .shown(
+            ofCase ? "#tasks li, .cd-own-tasks li, .cd-card--next" : "#tasks li, #tasks .cd-card")
         .stream()
         .filter(
             row ->

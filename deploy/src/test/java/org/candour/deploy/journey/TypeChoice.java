@@ -47,7 +47,7 @@ record TypeChoice(String type) {
   }
 
   private Optional<Element> linkOn(Page page) {
-    return page.shown(".app-rows__row a").stream()
+    return page.shown(".cd-rows > li a").stream()
         .filter(link -> link.text().equals(type))
         .findFirst();
   }

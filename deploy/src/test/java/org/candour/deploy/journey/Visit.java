@@ -128,7 +128,7 @@ final class Visit {
   private Stream<Element> preliminaries() {
     return Stream.concat(
         named(filler.story().first())
-            .filter(way -> way.closest(".govuk-inset-text:not(.app-inset--attention)") == null),
+            .filter(way -> way.closest(".govuk-inset-text:not(.cd-inset--attention)") == null),
         page.shown("form[enctype]:has(input[type=file]) button.govuk-button--secondary").stream()
             .filter(
                 button ->

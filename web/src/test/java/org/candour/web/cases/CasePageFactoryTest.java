@@ -161,7 +161,7 @@ class CasePageFactoryTest {
                     1,
                     25,
                     60)));
-    assertTrue(html.contains("A. &lt;O&#39;Neill&gt;<span class=\"app-sub\">Clerk</span>"), html);
+    assertTrue(html.contains("A. &lt;O&#39;Neill&gt;<span class=\"cd-sub\">Clerk</span>"), html);
     assertTrue(html.contains("Paper: Minutes &lt;1&gt;</td>"), html);
     assertTrue(html.contains("14 January 2026 at 9:15am"), html);
     assertEquals(1, html.split("Refused", -1).length - 1, html);

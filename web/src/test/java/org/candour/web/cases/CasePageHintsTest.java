@@ -78,7 +78,7 @@ class CasePageHintsTest {
 
     assertTrue(page("director").contains("What you cannot see yet"));
     assertTrue(overview("director").contains("Some information is hidden from you"));
-    assertFalse(page("director").contains("app-finished__name\">The Chief Executive"));
+    assertFalse(page("director").contains("cd-strong\">The Chief Executive"));
     assertTrue(history("director").contains("What you cannot see yet"));
     assertFalse(history("director").contains("/history/3\""));
     assertTrue(history("chief").contains("/history/3\""));
@@ -99,7 +99,7 @@ class CasePageHintsTest {
     paths.does("manager", stepDone(ReviewType.OF_CASE, "told"));
 
     assertFalse(page("manager").contains("/duties/told/do\""));
-    assertTrue(page("manager").contains("app-finished__name\">Family told of the case"));
+    assertTrue(page("manager").contains("cd-strong\">Family told of the case"));
     assertTrue(history("manager").contains("Family told of the case"));
   }
 }

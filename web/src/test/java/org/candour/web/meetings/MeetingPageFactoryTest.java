@@ -186,7 +186,7 @@ class MeetingPageFactoryTest {
             CasePageFixture.NOW.minusSeconds(86_400),
             FormData.empty());
 
-    assertThat(Jsoup.parse(html).select(".app-quorum > :not(details)").text())
+    assertThat(Jsoup.parse(html).select(".cd-quorum > :not(details)").text())
         .startsWith("Chair The chair is not set in the policy.");
   }
 
@@ -200,7 +200,7 @@ class MeetingPageFactoryTest {
                 scenes.meeting(step),
                 CasePageFixture.NOW.minusSeconds(86_400),
                 FormData.empty()))
-        .contains("app-quorum--plain")
+        .contains("cd-quorum--plain")
         .doesNotContain("name=\"option\"", "name=\"where-");
   }
 

@@ -64,7 +64,7 @@ class PolicyPageTest {
     Map<String, String> pages = crawl(reader(framework));
     String topics =
         String.join(
-            "", pages.values().stream().filter(html -> html.contains("app-clause")).toList());
+            "", pages.values().stream().filter(html -> html.contains("cd-clause")).toList());
 
     for (Rule rule : framework.rules().values()) {
       assertThat(topics.contains(rule.text())).as(rule.text()).isTrue();
@@ -74,7 +74,7 @@ class PolicyPageTest {
     pages.forEach(
         (section, html) -> {
           assertThat(found(ID, html)).as(section).doesNotHaveDuplicates();
-          assertThat(html.split("class=\"app-clause\"", -1)).as(section).hasSizeLessThan(25);
+          assertThat(html.split("class=\"cd-clause\"", -1)).as(section).hasSizeLessThan(25);
           for (String link : found(DEEP_LINK, html)) {
             String[] target = link.split("#", -1);
             assertThat(pages.get(target[0])).as(link).contains(" id=\"" + target[1] + "\"");
@@ -123,13 +123,13 @@ class PolicyPageTest {
   void open_a_diagram_on_its_stages_which_hold_every_step_once() {
     Document page = Jsoup.parse(html(reader(MK), "review-child-rapid-review", ""));
 
-    assertThat(page.select("ol.app-stages summary")).hasSize(7);
-    assertThat(page.select(".app-canvas details[open]")).isEmpty();
-    assertThat(page.select(".app-stage .app-step"))
+    assertThat(page.select("ol.cd-path-stages summary")).hasSize(7);
+    assertThat(page.select(".cd-canvas details[open]")).isEmpty();
+    assertThat(page.select(".cd-path-stage .cd-step"))
         .hasSize(MK.pathway("child-rapid-review").orElseThrow().steps().size() + 1);
     assertThat(page.select("#step-national-panel-notice").text())
         .contains("National rule", "5 working days");
-    assertThat(page.select(".app-canvas").text())
+    assertThat(page.select(".cd-canvas").text())
         .contains("After the referral")
         .doesNotContain("Not set", "Starts after");
   }
@@ -222,7 +222,7 @@ class PolicyPageTest {
         String html = html(reader, section, "");
         pages.put(section, html);
         // Shortcuts are hidden, so a reader cannot follow them.
-        queue.addAll(found(SECTION, html.replaceAll("app-policy-shortcut.*", "")));
+        queue.addAll(found(SECTION, html.replaceAll("cd-policy-shortcut.*", "")));
       }
     }
     return pages;

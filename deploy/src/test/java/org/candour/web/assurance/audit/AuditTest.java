@@ -193,7 +193,7 @@ class AuditTest {
             view,
             AuditQuestionsPage.of(view, List.of()),
             filled(AuditQuestionsPage.withStored(view, FormData.empty())))
-        .select("form.app-form")
+        .select("form.cd-form")
         .forms()
         .get(0)
         .formData()
@@ -508,7 +508,7 @@ class AuditTest {
     assertThat(whole.select(".cd-passage__total .cd-passage__number").text()).isEqualTo("0 1 0 0");
     Document editor = render("editor", report.view(), page);
     assertThat(editor.select(".cd-editor__sources").text()).contains("Prompt <action>.");
-    assertThat(editor.select(".cd-editor__outline").text()).contains("Add at least one finding");
+    assertThat(editor.select(".cd-pick").text()).contains("Add at least one finding");
     assertThat(editor.text()).contains("Add a finding", "It does not record a finding");
     assertThat(page.editor().destinations().get("add-finding")).contains("form=report-finding");
   }

@@ -36,11 +36,14 @@ public class StaticFileServlet extends HttpServlet {
 
   private static final List<String> STYLESHEET_SOURCES =
       List.of(
-          "app",
+          "base",
           "components",
+          "forms",
+          "charts",
           "layout",
           "case",
-          "desk",
+          "log",
+          "waiting",
           "home",
           "scrutiny",
           "returns",
@@ -56,7 +59,11 @@ public class StaticFileServlet extends HttpServlet {
           "meetings",
           "publication",
           "pathway",
-          "policy");
+          "policy",
+          "help",
+          "sign-in",
+          "phone",
+          "print");
 
   private final transient Map<String, byte[]> cache = new ConcurrentHashMap<>();
 

@@ -35,7 +35,7 @@ public record HelpPage(
           entry("ol", "govuk-list govuk-list--number"),
           entry("a", "govuk-link"),
           entry("img", "cd-screenshot"),
-          entry("code", "app-code"),
+          entry("code", "cd-code"),
           entry("table", "govuk-table cd-table"),
           entry("th", "govuk-table__header"),
           entry("td", "govuk-table__cell"));

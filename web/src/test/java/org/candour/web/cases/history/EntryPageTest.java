@@ -30,7 +30,7 @@ class EntryPageTest {
 
     assertThat(rendered("cases/entry.vm", page))
         .contains("Referred: " + scene.type.name(), "/history/" + referral(view) + "/correct")
-        .containsOnlyOnce("moj-timeline__description");
+        .containsOnlyOnce("cd-flow cd-flow--tight cd-code");
   }
 
   @Test

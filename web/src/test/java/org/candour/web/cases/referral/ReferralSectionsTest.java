@@ -303,7 +303,7 @@ class ReferralSectionsTest {
     assertThat(outline.controls(step("happened")).get(0).name()).isEqualTo("answer-summary");
     assertThat(
             Jsoup.parse(html(outline, "people-0"))
-                .select(".app-referral__harm:has(+ .app-referral__if-died) .app-reveals__by")
+                .select(".cd-referral__harm:has(+ .cd-referral__if-died) .cd-reveals__by")
                 .eachAttr("value"))
         .containsExactly("death");
     assertThat(html(outline, "happened")).doesNotContain("Type of incident");

@@ -110,7 +110,7 @@ class ReturnPagesTest {
     assertTrue(html.contains("value=\"send\""), html);
     assertTrue(html.contains("Look at &lt;March&gt; first."), html);
     assertTrue(html.contains("name=\"answer-"), html);
-    assertThat(html).doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
+    assertThat(html).doesNotContain("cd-rule", "Assumed", "name=\"do\" value=\"answer\"");
     String form = html.substring(html.indexOf("name=\"shown\""));
     String pressedByEnter = form.substring(form.indexOf("<button"));
     assertTrue(pressedByEnter.startsWith("<button type=\"submit\" name=\"do\" value=\"save\""));

@@ -70,7 +70,7 @@ class NoticePanelTest {
   void is_sent_with_one_click_and_names_recipients_to_notify_manually() {
     String html = page(notice(List.of("The National Panel"), Optional.empty()));
     assertThat(html)
-        .containsOnlyOnce("class=\"app-form\"")
+        .containsOnlyOnce("class=\"cd-form\"")
         .contains("formaction=\"/notice\"", "Record without sending");
     assertTrue(html.contains("There is an outcome."), html);
     assertTrue(html.indexOf("Ann Field") < html.indexOf(OTHERS), html);

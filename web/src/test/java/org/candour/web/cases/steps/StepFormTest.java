@@ -267,7 +267,7 @@ class StepFormTest {
         .containsPattern(
             inOrder(
                 "strategy-meeting",
-                "app-not-for-1 app-not-for-3",
+                "cd-not-for-1 cd-not-for-3",
                 "answer-panel-members",
                 "happened-day"));
     assertThat(FlowErrors.of(flow(view, offer, meeting), meeting)).isEmpty();

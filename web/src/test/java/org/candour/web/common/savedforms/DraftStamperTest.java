@@ -240,7 +240,7 @@ class DraftStamperTest {
     assertThat(fields(reopened))
         .containsEntry("what", List.of("A fall."))
         .containsEntry("added", List.of("From the record."));
-    assertThat(reopened.select("p.app-own-words").eachText()).containsExactly("Millbrook");
+    assertThat(reopened.select("p.cd-own-words").eachText()).containsExactly("Millbrook");
     assertThat(open(page("", ""), draft.id(), Optional.empty(), draft).text())
         .contains("no longer on this page", "A fall.", "Millbrook");
   }

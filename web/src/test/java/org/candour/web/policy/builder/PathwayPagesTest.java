@@ -76,8 +76,8 @@ class PathwayPagesTest {
     Framework framework = draft.read().framework().orElseThrow();
     for (ReviewType review : Sample.ends(framework.pathways().stream()).toList()) {
       Document page = pathway(draft, review);
-      assertThat(page.select(".app-step")).hasSize(review.steps().size() + 1);
-      assertThat(page.select(".app-step--changed, .app-step--new")).isEmpty();
+      assertThat(page.select(".cd-step")).hasSize(review.steps().size() + 1);
+      assertThat(page.select(".cd-step--changed, .cd-step--new")).isEmpty();
       review.steps().stream()
           .limit(2)
           .forEach(step -> form(draft, PathwayGraph.stepsPath(review) + "." + step.id()));
@@ -144,7 +144,7 @@ class PathwayPagesTest {
         pathway(
             draft, draft.read().lenientFramework().orElseThrow().pathway(type.id()).orElseThrow());
 
-    assertThat(page.select(".app-step--changed ins").text()).startsWith("now Every agency");
+    assertThat(page.select(".cd-step--changed ins").text()).startsWith("now Every agency");
     assertThat(page.select("#step-stuck .govuk-tag").eachText())
         .contains("New", "Cannot be reached");
     assertThat(page.select("[role=alert] button"))
@@ -205,8 +205,8 @@ class PathwayPagesTest {
         pathway(
             draft, draft.read().lenientFramework().orElseThrow().pathway("local").orElseThrow());
 
-    assertThat(page.select(".app-fork--columns > li")).hasSize(5);
-    assertThat(page.select(".app-end").text()).doesNotContain("Goes on to");
+    assertThat(page.select(".cd-fork--columns > li")).hasSize(5);
+    assertThat(page.select(".cd-end").text()).doesNotContain("Goes on to");
   }
 
   @Test

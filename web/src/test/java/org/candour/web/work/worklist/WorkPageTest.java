@@ -30,9 +30,9 @@ class WorkPageTest {
   }
 
   @Test
-  void says_in_words_and_shape_that_something_is_overdue() {
+  void says_in_words_and_colour_that_something_is_overdue() {
     String html = render(300, row("Notify", "/cases/T-1", -200_000, false));
-    assertTrue(html.contains("app-due--over"), html);
+    assertTrue(html.contains("govuk-tag--red"), html);
     assertTrue(html.contains("Overdue by 2 days"), html);
     assertTrue(html.contains("Showing 26 to 26 of 300"), html);
     assertTrue(html.contains("aria-label=\"Page 12\""), html);
