@@ -139,7 +139,7 @@ class TaskTargetsTest {
     assertOnEveryList();
     assertThat(mail()).noneMatch(text -> text.contains("terms of reference"));
     assertThat(page(GRACE).select("tr:contains(Target: 12 June 2026)").text())
-        .contains("Target passed")
+        .containsIgnoringCase("past target")
         .doesNotContain("Overdue");
   }
 

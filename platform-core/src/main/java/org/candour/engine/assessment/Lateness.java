@@ -7,6 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.BackwardLimit;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.InclusiveLimit;
@@ -44,6 +45,17 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
                 workingDaysBetween(last, when.day(), calendarFor(unit.get(), calendar)),
                 "working day")
             : displayText(ChronoUnit.DAYS.between(last, when.day()), "day"));
+  }
+
+  /**
+   * Words lateness for a tag, such as "2 working days overdue". Less than one unit is left unsaid.
+   *
+   * @param target whether the date is only a target, which is never overdue
+   */
+  public static String label(Optional<String> lateBy, boolean target) {
+    return Sentence.capitalise(
+        lateBy.filter(by -> Character.isDigit(by.charAt(0))).map(by -> by + " ").orElse("")
+            + (target ? "past target" : "overdue"));
   }
 
   /** Returns the unit that a limit shape counts in, if it has a single one. */

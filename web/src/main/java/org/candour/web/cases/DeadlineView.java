@@ -10,7 +10,6 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
 
 /**
@@ -27,7 +26,7 @@ public record DeadlineView(
     String responsibleParty,
     String unassignedReason,
     String day,
-    Badge badge,
+    DueLabel tag,
     String message,
     List<String> notes,
     ReasonView rule) {
@@ -38,7 +37,7 @@ public record DeadlineView(
         responsibleParty(due, due.responsiblePartyName()),
         due.unassignedReason().orElse(""),
         day(due),
-        Badge.of(due, now),
+        DueLabel.of(due, now),
         due.message(),
         notes(due),
         ReasonView.of(due.rule()));
@@ -71,7 +70,7 @@ public record DeadlineView(
   }
 
   private DeadlineView owedBy(String others) {
-    return new DeadlineView(name, others, unassignedReason, day, badge, message, notes, rule);
+    return new DeadlineView(name, others, unassignedReason, day, tag, message, notes, rule);
   }
 
   /**

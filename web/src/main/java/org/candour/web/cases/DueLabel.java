@@ -2,24 +2,68 @@ package org.candour.web.cases;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Lateness;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskNeeds;
 
 /**
- * A short statement of when something is due.
+ * A short statement of when something is due, or of where it stands.
  *
- * @param urgency selects its colour: "late", "soon" (today or tomorrow) or empty
+ * @param urgency selects its colour: "late" for red, "soon" for yellow (today, tomorrow or a
+ *     change), "done" for green, or empty for none
  */
 public record DueLabel(String text, String urgency) {
 
   public static final DueLabel NOTHING_DUE = new DueLabel("Nothing due", "");
+
+  public static DueLabel plain(String text) {
+    return new DueLabel(text, "");
+  }
+
+  public static DueLabel attention(String text) {
+    return new DueLabel(text, "soon");
+  }
+
+  public static DueLabel late(String text) {
+    return new DueLabel(text, "late");
+  }
+
+  public static DueLabel done(String text) {
+    return new DueLabel(text, "done");
+  }
+
+  public boolean isPlain() {
+    return urgency.isEmpty();
+  }
+
+  public boolean isLate() {
+    return urgency.equals("late");
+  }
+
+  /** Describes the same work while it is paused, when it can still be overdue. */
+  public DueLabel paused() {
+    return isLate() ? late("Paused, " + Sentence.uncapitalise(text)) : plain("Paused");
+  }
+
+  /** Describes a row of a list. A date that has passed without being overdue was only a target. */
+  public static DueLabel listed(Instant dueBefore, boolean overdue, Instant now) {
+    long days = ChronoUnit.DAYS.between(LondonTime.lastDay(dueBefore), LondonTime.dayOf(now));
+    return of(
+        dueBefore,
+        !overdue,
+        days > 0 ? Optional.of(Plural.count(days, "day")) : Optional.empty(),
+        now);
+  }
 
   /** Describes a task that has no due date by the work that needs it, or else by when it arose. */
   public static DueLabel undated(Optional<Task.Need> need, LocalDate since, Instant now) {
@@ -54,6 +98,31 @@ public record DueLabel(String text, String urgency) {
         "");
   }
 
+  /** Describes a step's deadline, giving any lateness in the unit of its limit. */
+  public static DueLabel of(StepDeadline due, Instant now) {
+    return switch (due.state()) {
+      case MET -> done(due.dueBefore().isPresent() ? "Completed on time" : "Completed");
+      case MET_LATE ->
+          attention(
+              due.target()
+                  ? "Completed after the target"
+                  : "Completed " + due.late(now).map(by -> by + " ").orElse("") + "late");
+      case MISSED -> attention("Missed");
+      case NOT_YET_RUNNING ->
+          plain(due.calculation().isPresent() ? "Cannot start yet" : "No date yet");
+      case NO_LONGER_ASKED -> plain("No longer needed");
+      case OPEN, OVERDUE ->
+          due.dueBefore()
+              .map(at -> of(at, due.target(), due.lateAt(new AtInstant(now)), now))
+              .orElse(plain("No due date"));
+    };
+  }
+
+  /** Describes a deadline that is counted in London days. */
+  public static DueLabel of(Instant dueBefore, Instant now) {
+    return listed(dueBefore, true, now);
+  }
+
   /**
    * Describes a due date.
    *
@@ -65,10 +134,7 @@ public record DueLabel(String text, String urgency) {
   public static DueLabel of(
       Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
     if (DueDates.hasPassed(dueBefore, now)) {
-      String late =
-          lateBy.filter(by -> Character.isDigit(by.charAt(0))).map(by -> by + " ").orElse("")
-              + (target ? "past target" : "overdue");
-      return new DueLabel(Sentence.capitalise(late), target ? "soon" : "late");
+      return new DueLabel(Lateness.label(lateBy, target), target ? "soon" : "late");
     }
     LocalDate today = LondonTime.dayOf(now);
     LocalDate day = LondonTime.lastDay(dueBefore);

@@ -3,14 +3,13 @@ package org.candour.web.cases;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
-import org.candour.web.common.Badge;
 
 /**
  * A deadline that was missed in work that has since been reopened or replaced.
  *
  * @param dates when it was first due, and when it was done
  */
-public record LateWorkLine(String name, String dates, Badge badge) {
+public record LateWorkLine(String name, String dates, DueLabel tag) {
   public static LateWorkLine of(StepDeadline due, CaseView view) {
     String agency = due.agency().map(id -> due.responsiblePartyName() + ": ").orElse("");
     String done =
@@ -18,6 +17,6 @@ public record LateWorkLine(String name, String dates, Badge badge) {
     return new LateWorkLine(
         agency + due.stepName(),
         "First due on " + LondonTime.format(due.firstDay().orElseThrow()) + "." + done,
-        Badge.of(due, view.assessment().about()));
+        DueLabel.of(due, view.assessment().about()));
   }
 }

@@ -25,7 +25,6 @@ import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.progress.ReviewStage;
 import org.candour.engine.text.FrameworkNames;
-import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
 
 /**
@@ -59,7 +58,7 @@ public record ReviewPanel(
   public record Origin(String basis, String opened, String agency) {}
 
   /** A completed step and its date, or the reason why it counts as answered without a response. */
-  public record Finished(String name, String outcome, String when, List<Badge> timeliness) {}
+  public record Finished(String name, String outcome, String when, List<DueLabel> timeliness) {}
 
   /** A skipped step, with the reason for skipping it or a note that none was given. */
   public record Skipped(String name, String status, String colour, String note) {}
@@ -220,7 +219,7 @@ public record ReviewPanel(
                             Comparator.comparing(
                                     (StepDeadline due) -> due.state() == StepDeadline.State.MET)
                                 .thenComparing(StepDeadline::target))
-                        .map(due -> Badge.of(due, now))
+                        .map(due -> DueLabel.of(due, now))
                         .stream()
                         .toList()))
         .toList();

@@ -16,7 +16,6 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.ContactPause;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
-import org.candour.web.common.Badge;
 
 /**
  * One step in the list of a case's tasks and dates.
@@ -31,7 +30,7 @@ public record StepRow(
     String href,
     String owner,
     String due,
-    Badge badge,
+    DueLabel tag,
     List<StepActions.Action> actions,
     List<DeadlineView> deadlines,
     List<String> waitsFor) {
@@ -66,8 +65,8 @@ public record StepRow(
           first.map(DeadlineView::day).orElse(""),
           first
               .filter(due -> due.state() == StepDeadline.State.OVERDUE)
-              .map(due -> Badge.of(due, now))
-              .orElse(new Badge(Badge.Look.REST, "Date only")),
+              .map(due -> DueLabel.of(due, now))
+              .orElse(DueLabel.plain("Date only")),
           actions.extensions(),
           DeadlineView.merge(open.stream().map(due -> DeadlineView.of(due, now)).toList()),
           List.of("It is completed when “" + completedBy.get().step().name() + "” is recorded."));
@@ -91,15 +90,15 @@ public record StepRow(
                         .filter(task -> first.isEmpty())
                         .map(
                             task ->
-                                Badge.listed(
+                                DueLabel.listed(
                                     task.dueBefore().orElseThrow(), task.isOverdue(now), now)))
             .orElseGet(
                 () -> {
-                  Badge badge =
+                  DueLabel tag =
                       target
-                          .map(day -> Badge.listed(LondonTime.endOf(day), false, now))
-                          .orElseGet(() -> badge(status, first, now));
-                  return isPaused(view, status) ? badge.paused() : badge;
+                          .map(day -> DueLabel.listed(LondonTime.endOf(day), false, now))
+                          .orElseGet(() -> tag(status, first, now));
+                  return isPaused(view, status) ? tag.paused() : tag;
                 }),
         actions.others(),
         first.isEmpty()
@@ -154,25 +153,25 @@ public record StepRow(
   }
 
   /** Returns what a step's tasks say that its own state does not. */
-  private static Optional<Badge> pending(CaseView view, ReviewStatus review, StepStatus status) {
+  private static Optional<DueLabel> pending(CaseView view, ReviewStatus review, StepStatus status) {
     List<Task> tasks = tasks(view, review, status);
     if (status.isDone()
         && status.step().signsOffDocument()
         && tasks.stream()
             .anyMatch(
                 task -> task.kind() == Task.Kind.APPROVE || task.kind() == Task.Kind.RECHECK)) {
-      return Optional.of(new Badge(Badge.Look.RISK, "Later version waiting"));
+      return Optional.of(DueLabel.attention("Later version waiting"));
     }
     return tasks.stream()
         .filter(
             task ->
                 task.kind() == Task.Kind.CHECK_DELIVERY && task.isAhead(view.assessment().about()))
         .findFirst()
-        .map(task -> new Badge(Badge.Look.TRACK, "Being sent"))
+        .map(task -> DueLabel.plain("Being sent"))
         .or(
             () ->
                 AwaitedOwners.of(view, review.review(), status.step().id())
-                    .map(text -> new Badge(Badge.Look.TRACK, text)));
+                    .map(text -> DueLabel.plain(text)));
   }
 
   private static boolean isPaused(CaseView view, StepStatus status) {
@@ -197,22 +196,20 @@ public record StepRow(
             : Sentence.and(parties));
   }
 
-  private static Badge badge(StepStatus status, Optional<StepDeadline> deadline, Instant now) {
+  private static DueLabel tag(StepStatus status, Optional<StepDeadline> deadline, Instant now) {
     if (status.isDone()) {
-      return new Badge(Badge.Look.DONE, "Completed");
+      return DueLabel.done("Completed");
     }
     return deadline
-        .map(due -> Badge.of(due, now))
+        // The date has a column of its own, so the status repeats it only when it is near.
+        .filter(due -> due.state() != StepDeadline.State.OPEN || !DueLabel.of(due, now).isPlain())
+        .map(due -> DueLabel.of(due, now))
         .or(
             () ->
                 status
                     .planned()
-                    .map(
-                        when ->
-                            new Badge(Badge.Look.TRACK, "For " + LondonTime.format(when.day()))))
-        .orElse(
-            new Badge(
-                Badge.Look.REST, status.byAgency().isEmpty() ? "Not started" : "In progress"));
+                    .map(when -> DueLabel.plain("For " + LondonTime.format(when.day()))))
+        .orElse(DueLabel.plain(status.byAgency().isEmpty() ? "Not started" : "In progress"));
   }
 
   boolean hasLinks() {

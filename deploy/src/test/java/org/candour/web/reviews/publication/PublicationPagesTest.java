@@ -205,7 +205,7 @@ class PublicationPagesTest {
                 .get(0)
                 .steps()
                 .rows())
-        .extracting(row -> row.badge().text())
+        .extracting(row -> row.tag().text())
         .contains("Later version waiting")
         .doesNotContain("Completed");
   }

@@ -260,7 +260,7 @@ class OneTaskListTest {
                     demo.clock.instant())));
 
     assertThat(page.select("li:contains(Submit the serious incident notification)").text())
-        .contains("Overdue")
+        .contains("17 working days overdue")
         .doesNotContain("Yours", "Waiting for earlier work");
     assertThat(page.select("li:contains(Send the outcome to the national Panel)").text())
         .contains("Waiting for earlier work");

@@ -392,7 +392,7 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
             .flatMap(limit -> Lateness.unit(limit.shape()));
     return new Lateness(unit, due.before(), request.data().calendar())
         .at(new AtInstant(request.now()))
-        .map((due.target() ? "Target passed by " : "Overdue by ")::concat);
+        .map(by -> Lateness.label(Optional.of(by), due.target()));
   }
 
   private Stream<Framework> newestFirst() {

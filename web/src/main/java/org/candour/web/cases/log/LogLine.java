@@ -23,8 +23,8 @@ import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CorrectableEntry;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.HistoryItem;
-import org.candour.web.common.Badge;
 import org.candour.web.common.Urls;
 
 /**
@@ -84,11 +84,16 @@ public record LogLine(
    * A to-do.
    *
    * @param place the sequence number of the entry that set it; empty if it is private
-   * @param badge has text only once the to-do is done or overdue
+   * @param tag has text only once the to-do is done or overdue
    * @param changeHref the form that changes its person and date; empty if the reader cannot
    */
   public record ToDo(
-      String place, String what, String detail, Badge badge, boolean canClose, String changeHref) {}
+      String place,
+      String what,
+      String detail,
+      DueLabel tag,
+      boolean canClose,
+      String changeHref) {}
 
   static LogLine of(LogView log, LogItem item, LocalDate today) {
     CaseView view = log.view();
@@ -228,8 +233,8 @@ public record LogLine(
   }
 
   private static ToDo toDo(LogView log, LogItem.ToDo toDo, LocalDate today) {
-    Badge due = Badge.due(LondonTime.endOf(toDo.dueOn()), LondonTime.startOf(today));
-    Badge open = due.look() == Badge.Look.OVER ? due : new Badge(Badge.Look.REST, "");
+    DueLabel due = DueLabel.of(LondonTime.endOf(toDo.dueOn()), LondonTime.startOf(today));
+    DueLabel open = due.isLate() ? due : DueLabel.plain("");
     String owner =
         toDo.stranded() && !toDo.done()
             ? "Anyone in the business unit, because " + toDo.ownerName() + " can no longer do it"
@@ -238,7 +243,7 @@ public record LogLine(
         toDo.sequence().map(String::valueOf).orElse(""),
         toDo.what(),
         owner + " · Due " + When.of(toDo.dueOn(), today).date(),
-        toDo.done() ? new Badge(Badge.Look.DONE, "Done") : open,
+        toDo.done() ? DueLabel.done("Done") : open,
         !toDo.done()
             && (toDo.sequence().isPresent() ? log.canManage() : !log.view().caller().closed()),
         toDo.sequence()

@@ -9,7 +9,7 @@ import org.candour.application.common.request.Caller;
 import org.candour.domain.form.Field;
 import org.candour.engine.tasks.Task;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
@@ -35,7 +35,7 @@ public record RegisterPage(
   /**
    * One matter.
    *
-   * @param due the badge of its next task, if that has a due date
+   * @param due the label of its next task, if that has a due date
    */
   public record Row(
       String title,
@@ -46,7 +46,7 @@ public record RegisterPage(
       String direction,
       List<String> cells,
       String nextTask,
-      List<Badge> due,
+      List<DueLabel> due,
       long openActions) {}
 
   static String url(Caller caller, String type) {
@@ -90,7 +90,7 @@ public record RegisterPage(
         matter
             .nextTask()
             .flatMap(
-                task -> task.dueBefore().map(due -> Badge.listed(due, task.isOverdue(now), now)))
+                task -> task.dueBefore().map(due -> DueLabel.listed(due, task.isOverdue(now), now)))
             .stream()
             .toList(),
         matter.openActions());

@@ -16,7 +16,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.RecurringObligation;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
@@ -113,21 +113,21 @@ public record BodyPage(
   }
 
   /** One occurrence of a recurring obligation, with its status. */
-  public record OccurrenceView(Badge badge, String message, ReasonView rule) {
+  public record OccurrenceView(DueLabel tag, String message, ReasonView rule) {
 
     static OccurrenceView of(RecurringObligation recurring, Instant now) {
       ExpectedOccurrence expected = recurring.expected();
       return new OccurrenceView(
-          badge(expected, now), expected.message(), ReasonView.of(recurring.rule()));
+          tag(expected, now), expected.message(), ReasonView.of(recurring.rule()));
     }
 
-    private static Badge badge(ExpectedOccurrence expected, Instant now) {
+    private static DueLabel tag(ExpectedOccurrence expected, Instant now) {
       return switch (expected.state()) {
-        case KEPT -> new Badge(Badge.Look.DONE, "Completed");
-        case SET -> new Badge(Badge.Look.TRACK, "Booked in time");
-        case OPEN, OVERDUE -> Badge.due(LondonTime.endOf(expected.by()), now);
-        case MISSED -> new Badge(Badge.Look.RISK, "Missed");
-        case UNUSUAL -> new Badge(Badge.Look.REST, "Outside the usual dates");
+        case KEPT -> DueLabel.done("Completed");
+        case SET -> DueLabel.plain("Booked in time");
+        case OPEN, OVERDUE -> DueLabel.of(LondonTime.endOf(expected.by()), now);
+        case MISSED -> DueLabel.attention("Missed");
+        case UNUSUAL -> DueLabel.plain("Outside the usual dates");
       };
     }
 

@@ -11,7 +11,8 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.State;
 import org.candour.engine.summary.ActionSummary;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Urls;
 
 /**
@@ -33,7 +34,7 @@ public record ActionLine(
     String description,
     String owner,
     String day,
-    Badge badge,
+    DueLabel tag,
     String progress,
     String changed,
     String recommendation,
@@ -53,13 +54,13 @@ public record ActionLine(
   private static ActionLine imported(ImportedAction action, LocalDate today) {
     PastItem item = action.item();
     PastItem.Progress progress = item.progress();
-    Badge badge =
+    DueLabel tag =
         progress
             .due()
             .filter(due -> progress.status().isOpen())
             .map(
                 due ->
-                    badge(
+                    tag(
                         progress.status() == ActionSummary.Status.IN_PROGRESS
                             ? State.UNDER_WAY
                             : State.AGREED,
@@ -67,11 +68,9 @@ public record ActionLine(
                         today))
             .orElseGet(
                 () ->
-                    new Badge(
-                        progress.status() == ActionSummary.Status.REPORTED_DONE
-                            ? Badge.Look.DONE
-                            : Badge.Look.REST,
-                        progress.status().label()));
+                    progress.status() == ActionSummary.Status.REPORTED_DONE
+                        ? DueLabel.done(progress.status().label())
+                        : DueLabel.plain(progress.status().label()));
     return new ActionLine(
         ("Imported action " + item.number()).strip(),
         Urls.inPartnership(action.caller(), "history", action.review().id()) + "#item-" + item.id(),
@@ -80,8 +79,8 @@ public record ActionLine(
         "",
         item.text(),
         action.owner(),
-        progress.due().map(LondonTime::format).orElse(""),
-        badge,
+        progress.due().map(day -> CaseDates.brief(day, today)).orElse(""),
+        tag,
         progress.status().isOpen() ? NO_TASK : "",
         "",
         action.recommendation().orElse(""),
@@ -103,8 +102,8 @@ public record ActionLine(
         view.inCase() ? base : "",
         action.description().displayText(),
         view.ownerName(),
-        LondonTime.format(action.by()),
-        badge(view, today),
+        CaseDates.brief(action.by(), today),
+        tag(view, today),
         view.isDone() ? "" : view.latestReport(),
         view.isDone() ? view.latestReport() : "",
         view.recommendation().orElse(""),
@@ -114,7 +113,7 @@ public record ActionLine(
         action.by().equals(action.dates().first())
             ? ""
             : "First due "
-                + LondonTime.format(action.dates().first())
+                + CaseDates.brief(action.dates().first(), today)
                 + ". Reason for the change: "
                 + view.movedBecause(),
         false);
@@ -135,44 +134,45 @@ public record ActionLine(
         .strip();
   }
 
-  private static Badge badge(ActionView view, LocalDate today) {
+  private static DueLabel tag(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
     if (action.awaitsCheck()) {
       return view.checkDue()
           .map(
               day ->
-                  new Badge(
-                      DueDates.hasPassed(day, today) ? Badge.Look.OVER : Badge.Look.TRACK,
-                      "Completed. Impact check "
-                          + (DueDates.hasPassed(day, today) ? "was due " : "due ")
-                          + LondonTime.format(day)))
-          .orElse(new Badge(Badge.Look.TRACK, "Completed. Impact check to be booked"));
+                  DueDates.hasPassed(day, today)
+                      ? DueLabel.late(
+                          "Completed. Impact check was due " + CaseDates.brief(day, today))
+                      : DueLabel.plain(
+                          "Completed. Impact check due " + CaseDates.brief(day, today)))
+          .orElse(DueLabel.plain("Completed. Impact check to be booked"));
     }
     return action
         .latestCheck()
         .map(
             check ->
                 check.result() == ActionPlanEvent.ImpactChecked.Result.IMPROVED
-                    ? new Badge(Badge.Look.DONE, "Impact checked: improved")
-                    : new Badge(Badge.Look.RISK, "Impact checked: unchanged"))
-        .orElseGet(() -> badge(action.state(), action.dates().binding(), today));
+                    ? DueLabel.done("Impact checked: improved")
+                    : DueLabel.attention("Impact checked: unchanged"))
+        .orElseGet(() -> tag(action.state(), action.dates().binding(), today));
   }
 
-  private static Badge badge(State state, LocalDate by, LocalDate today) {
-    Badge due = Badge.due(LondonTime.endOf(by), LondonTime.startOf(today));
+  private static DueLabel tag(State state, LocalDate by, LocalDate today) {
+    DueLabel due = DueLabel.of(LondonTime.endOf(by), LondonTime.startOf(today));
+    // The date stands beside the status, which repeats it only when it is near or has passed.
+    String when = due.isPlain() ? "" : ". " + due.text();
     return switch (state) {
-      case AGREED -> due;
-      case UNDER_WAY -> new Badge(due.look(), "In progress. " + due.text());
+      case AGREED -> due.isPlain() ? DueLabel.plain(state.displayText()) : due;
+      case UNDER_WAY -> new DueLabel("In progress" + when, due.urgency());
       case CANNOT ->
-          new Badge(
-              due.look() == Badge.Look.OVER ? Badge.Look.OVER : Badge.Look.RISK,
-              "Cannot be completed, awaiting sign-off. " + due.text());
+          new DueLabel(
+              "Cannot be completed, awaiting sign-off" + when, due.isLate() ? "late" : "soon");
       case DONE ->
-          due.look() == Badge.Look.OVER
-              ? new Badge(due.look(), state.displayText() + ". " + due.text())
-              : new Badge(Badge.Look.RISK, state.displayText());
-      case ACCEPTED -> new Badge(Badge.Look.DONE, state.displayText());
-      case GIVEN_UP -> new Badge(Badge.Look.REST, state.displayText());
+          due.isLate()
+              ? DueLabel.late(state.displayText() + when)
+              : DueLabel.attention(state.displayText());
+      case ACCEPTED -> DueLabel.done(state.displayText());
+      case GIVEN_UP -> DueLabel.plain(state.displayText());
     };
   }
 }

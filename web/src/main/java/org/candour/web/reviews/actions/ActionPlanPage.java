@@ -29,7 +29,7 @@ import org.candour.engine.participants.ActionDissemination;
 import org.candour.web.assurance.learning.CaseLearningPanel;
 import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.ReasonView;
 import org.candour.web.reviews.reports.ReportSummary;
 
@@ -65,7 +65,7 @@ public record ActionPlanPage(
       List<ActionLine> actions,
       String proposed,
       String add,
-      List<Badge> status,
+      List<DueLabel> status,
       String reason,
       String respond,
       String change,
@@ -98,7 +98,7 @@ public record ActionPlanPage(
                 lines(part.actions(), today),
                 "",
                 "",
-                List.of(new Badge(Badge.Look.REST, "Imported as history")),
+                List.of(DueLabel.plain("Imported as history")),
                 "",
                 "",
                 "",
@@ -160,31 +160,31 @@ public record ActionPlanPage(
         .orElse("");
   }
 
-  private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
+  private static DueLabel status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
     if (recommendation.rewordedAs().isPresent()) {
-      return new Badge(Badge.Look.REST, "Reworded");
+      return DueLabel.plain("Reworded");
     }
     boolean unanswered = plan.unanswered().contains(recommendation);
     Optional<String> response =
         plan.response(recommendation).map(RecommendationAnswered.Response::label);
     if (unanswered) {
-      return new Badge(
-          Badge.Look.RISK,
+      return DueLabel.attention(
           response.map(label -> label + ", needs an action").orElse("Awaiting a response"));
     }
     if (response.isEmpty()) {
       return progress(plan.actionsFor(Optional.of(recommendation.recommendation())));
     }
-    return new Badge(
-        recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE, response.get());
+    return recommendation.needsNoAction()
+        ? DueLabel.plain(response.get())
+        : DueLabel.done(response.get());
   }
 
   /** Says how far a recommendation's actions have come, leaving out any that were abandoned. */
-  private static Badge progress(List<ActionStatus> actions) {
+  private static DueLabel progress(List<ActionStatus> actions) {
     List<ActionStatus> kept =
         actions.stream().filter(action -> action.state() != ActionStatus.State.GIVEN_UP).toList();
     if (!kept.stream().allMatch(action -> action.state() == ActionStatus.State.ACCEPTED)) {
-      return new Badge(Badge.Look.REST, "Action planned");
+      return DueLabel.plain("Action planned");
     }
     boolean checked =
         kept.stream()
@@ -196,8 +196,7 @@ public record ActionPlanPage(
                             check ->
                                 check.result() != ActionPlanEvent.ImpactChecked.Result.TOO_EARLY)
                         .isPresent());
-    return new Badge(
-        Badge.Look.DONE,
+    return DueLabel.done(
         checked
             ? "Impact checked"
             : Plural.choose(kept.size(), "Action completed", "Actions completed"));

@@ -13,7 +13,7 @@ import org.candour.domain.time.DueDates;
 import org.candour.engine.assessment.AdoptingSteps;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ReviewName;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 
 /**
  * What is proposed in one review, on the Actions and learning tab.
@@ -35,7 +35,7 @@ public record ProposalsPanel(String heading, List<Line> lines, String recommend)
       ProposalText words,
       String next,
       List<ActionLine> started,
-      List<Badge> warnings,
+      List<DueLabel> warnings,
       String change,
       String addAction) {}
 
@@ -70,13 +70,13 @@ public record ProposalsPanel(String heading, List<Line> lines, String recommend)
       ProposalsView proposed, ProposalEvent proposal, List<ActionView> actions, LocalDate today) {
     CaseView view = proposed.view();
     Optional<StepStatus> step = new AdoptingSteps(proposed.review()).of(proposal);
-    List<Badge> warnings = new ArrayList<>();
+    List<DueLabel> warnings = new ArrayList<>();
     if (proposal instanceof ProposalEvent.ActionProposed action
         && DueDates.hasPassed(action.dueOn(), today)) {
-      warnings.add(new Badge(Badge.Look.RISK, "Needs a new date"));
+      warnings.add(DueLabel.attention("Needs a new date"));
     }
     if (step.isEmpty()) {
-      warnings.add(new Badge(Badge.Look.RISK, "Not agreed"));
+      warnings.add(DueLabel.attention("Not agreed"));
     }
     return new Line(
         ProposalText.of(proposal, proposed.proposals(), view),

@@ -15,7 +15,7 @@ import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
 
@@ -51,7 +51,7 @@ public record ContactPage(
    *
    * @param url where to record it; empty if it cannot be recorded
    */
-  public record StepLine(String name, Badge badge, String url) {}
+  public record StepLine(String name, DueLabel tag, String url) {}
 
   /** One contact that was recorded. */
   public record LogLine(String title, String when, String note) {}
@@ -99,19 +99,19 @@ public record ContactPage(
         view.log(person).stream().map(known -> line(view, known)).toList());
   }
 
-  private static Badge outstanding(
+  private static DueLabel outstanding(
       ContactsView view, Contact person, ContactsView.StepProgress step) {
     if (!step.progress().isOwed(person)) {
-      return new Badge(Badge.Look.REST, person.isIncluded() ? "Not needed" : "Not started");
+      return DueLabel.plain(person.isIncluded() ? "Not needed" : "Not started");
     }
     if (step.status().state() == StepStatus.State.WAITS) {
-      return new Badge(Badge.Look.REST, "Cannot start yet");
+      return DueLabel.plain("Cannot start yet");
     }
     return switch (OwedContact.to(view, person)) {
-      case CONTACT -> new Badge(Badge.Look.TRACK, "Owed");
-      case REASON -> new Badge(Badge.Look.TRACK, "Reason needed");
-      case DECISION -> new Badge(Badge.Look.TRACK, OwedContact.DECIDE);
-      case PAUSED -> new Badge(Badge.Look.REST, "Paused");
+      case CONTACT -> DueLabel.plain("Owed");
+      case REASON -> DueLabel.plain("Reason needed");
+      case DECISION -> DueLabel.plain(OwedContact.DECIDE);
+      case PAUSED -> DueLabel.plain("Paused");
     };
   }
 
@@ -122,8 +122,7 @@ public record ContactPage(
             .latest(person.id())
             .map(
                 known ->
-                    new Badge(
-                        Badge.Look.DONE,
+                    DueLabel.done(
                         outcome(known) + ", " + LondonTime.format(known.happened().day())))
             .orElseGet(() -> outstanding(view, person, step)),
         view.isEditable() && !person.isLeftOut() ? ContactUrls.step(view, person, step) : "");

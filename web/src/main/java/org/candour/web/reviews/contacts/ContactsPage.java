@@ -19,7 +19,7 @@ import org.candour.engine.family.FamilyMember;
 import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.progress.ReviewName;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.AnswerLine;
@@ -53,7 +53,7 @@ public record ContactsPage(
    *
    * @param closeUrl where to say why there is no one to contact; empty unless the list is empty
    */
-  public record StepLine(String name, String detail, Badge badge, String closeUrl) {}
+  public record StepLine(String name, String detail, DueLabel tag, String closeUrl) {}
 
   static ContactsPage of(ContactsView view, List<String> otherCases) {
     CaseView caseView = view.caseView();
@@ -135,25 +135,21 @@ public record ContactsPage(
     String name = stepName(view, step);
     if (step.status().fellShort()) {
       return new StepLine(
-          name,
-          step.status().outcomeLabel().orElseThrow() + ".",
-          new Badge(Badge.Look.REST, "Closed"),
-          "");
+          name, step.status().outcomeLabel().orElseThrow() + ".", DueLabel.plain("Closed"), "");
     }
     if (!step.isOpen()) {
-      return new StepLine(name, "", new Badge(Badge.Look.DONE, "Completed"), "");
+      return new StepLine(name, "", DueLabel.done("Completed"), "");
     }
-    Badge badge =
+    DueLabel tag =
         step.status().due().stream()
             .filter(due -> due.isOpen() && due.dueBefore().isPresent())
             .min(StepDeadline.SOONEST)
-            .map(due -> Badge.of(due, view.caseView().assessment().about()))
+            .map(due -> DueLabel.of(due, view.caseView().assessment().about()))
             .orElse(
-                new Badge(
-                    Badge.Look.TRACK,
+                DueLabel.plain(
                     step.progress().lastContact().isPresent() ? "In progress" : "Not started"));
     if (view.caseView().contactPause().isPresent() && ContactPause.covers(step.status().step())) {
-      badge = badge.paused();
+      tag = tag.paused();
     }
     if (step.progress().people().stream().noneMatch(Contact::isIncluded)) {
       boolean offered =
@@ -168,7 +164,7 @@ public record ContactsPage(
           step.progress().people().isEmpty()
               ? "No one has been listed yet."
               : "No one has been included yet.",
-          badge,
+          tag,
           offered
               ? CaseHeader.stepsUrl(ContactUrls.ofCase(view), step.review().review())
                   + Urls.of(step.status().step().id(), "do")
@@ -179,6 +175,6 @@ public record ContactsPage(
         Stream.of(OwedContact.values())
             .map(owed -> owed.naming(view, step.owedTo()))
             .collect(Collectors.joining());
-    return new StepLine(name, detail.strip(), badge, "");
+    return new StepLine(name, detail.strip(), tag, "");
   }
 }

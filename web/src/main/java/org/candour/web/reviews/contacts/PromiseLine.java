@@ -8,7 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Promise;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.DueLabel;
 
 /**
  * A promise in a list.
@@ -16,7 +16,7 @@ import org.candour.web.common.Badge;
  * @param outcome what was done about it; empty while it is open
  * @param closeUrl empty if it cannot be closed
  */
-public record PromiseLine(String text, String to, String outcome, Badge badge, String closeUrl) {
+public record PromiseLine(String text, String to, String outcome, DueLabel tag, String closeUrl) {
 
   /** Lists open promises first, soonest first. */
   static List<PromiseLine> of(ContactsView view, Predicate<Promise> wanted) {
@@ -34,18 +34,18 @@ public record PromiseLine(String text, String to, String outcome, Badge badge, S
             .person(promise.member())
             .map(Contact::name)
             .orElse("a person no longer listed");
-    Badge badge =
+    DueLabel tag =
         promise.isOpen()
-            ? Badge.due(LondonTime.endOf(promise.by()), view.caseView().assessment().about())
-            : new Badge(Badge.Look.DONE, "Closed");
+            ? DueLabel.of(LondonTime.endOf(promise.by()), view.caseView().assessment().about())
+            : DueLabel.done("Closed");
     if (promise.isOpen() && view.caseView().contactPause().isPresent()) {
-      badge = badge.paused();
+      tag = tag.paused();
     }
     return new PromiseLine(
         promise.text().displayText(),
         "To " + name + ", by " + LondonTime.format(promise.by()),
         promise.outcome().map(Value::displayText).orElse(""),
-        badge,
+        tag,
         promise.isOpen() && view.isEditable() ? ContactUrls.promise(view, promise) : "");
   }
 }

@@ -15,7 +15,8 @@ import org.candour.application.work.home.HomeService;
 import org.candour.application.work.worklist.ListService;
 import org.candour.application.work.worklist.TeamTasks;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.Badge;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;
 import org.candour.web.common.Urls;
@@ -49,7 +50,7 @@ public record WorkPage(
       String name,
       String href,
       String about,
-      Badge badge,
+      DueLabel tag,
       String day,
       String owner,
       boolean mine,
@@ -171,16 +172,21 @@ public record WorkPage(
   }
 
   private static Row row(ListedTask row, Caller caller, Instant now) {
+    DueLabel label =
+        row.details()
+            .status()
+            .map(text -> row.overdue() ? DueLabel.late(text) : DueLabel.attention(text))
+            .orElseGet(() -> DueLabel.listed(row.dueBefore(), row.overdue(), now));
+    String day = CaseDates.brief(LondonTime.lastDay(row.dueBefore()), LondonTime.dayOf(now));
     return new Row(
         row.name(),
         TaskLine.href(row, caller),
         TaskLine.join(", ", row.about(), row.reference()),
+        label,
         row.details()
-            .status()
-            .map(text -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, text))
-            .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now)),
-        LondonTime.format(LondonTime.lastDay(row.dueBefore()))
-            + row.details().closed().map(why -> " (" + why + ")").orElse(""),
+            .closed()
+            .map(why -> day + " (" + why + ")")
+            .orElse(label.isPlain() ? "" : day),
         row.details().ownerName(),
         row.details().mine(),
         row.task().filter(task -> task.rank().queued()).isPresent(),

@@ -90,7 +90,7 @@ class LogPageTest {
     Elements first = page(items, 1).select(".cd-rows--log > li");
     assertThat(first).hasSize(21);
     assertThat(first.get(0).text()).contains("Today", "<b>Note</b> 0", "Only me");
-    assertThat(first.get(20).text()).contains("To-do: Ring Jo", "Overdue", "Mark as done");
+    assertThat(first.get(20).text()).contains("To-do: Ring Jo", "overdue", "Mark as done");
     assertThat(page(items, 2).select(".cd-rows--log > li")).hasSize(5);
   }
 

@@ -136,7 +136,7 @@ class ReplacedReturnsTest {
     ReturnsPage page = tab(replaced.replacedBy("other"));
 
     assertThat(page.late())
-        .extracting(line -> line.name() + ". " + line.dates() + " " + line.badge().text())
+        .extracting(line -> line.name() + ". " + line.dates() + " " + line.tag().text())
         .containsExactly(
             "Northshire Health: Returns. First due on 9 March 2026. Done on 16 March 2026. Completed 7 days late",
             "Police: Returns. First due on 9 March 2026. Missed");

@@ -199,7 +199,7 @@ class BodyPagesTest {
 
     assertTrue(page.contains("Programme of meetings"), page);
     assertTrue(page.contains("Missed: 3"), page);
-    assertTrue(page.contains("Due in 16 days"), page);
+    assertTrue(page.contains("Due 30 Apr"), page);
     assertTrue(page.contains("/meetings/call?body=board"), page);
   }
 

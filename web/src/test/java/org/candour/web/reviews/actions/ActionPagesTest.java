@@ -207,7 +207,7 @@ class ActionPagesTest {
         rendered(
             "actions/action.vm", ActionPage.of(action(open), List.of(), Optional.empty(), TODAY));
     assertTrue(unindented(html).contains(">Progress<"), html);
-    assertTrue(html.contains("Due in 14 days"), html);
+    assertTrue(html.contains("Not started"), html);
     assertTrue(html.contains("Figures.xlsx"), html);
     assertFalse(html.contains("Sign off this action"), html);
     String done =
@@ -343,7 +343,7 @@ class ActionPagesTest {
     assertTrue(
         list.contains("Brief &lt;all&gt;.")
             && list.contains("Imported action, OLD 1")
-            && list.contains(">30 March 2026<"),
+            && list.contains(">30 Mar<"),
         list);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     SpreadsheetWriter.write(file, new ActionExport(rows, TODAY));

@@ -33,7 +33,7 @@ class WorkPageTest {
   void says_in_words_and_colour_that_something_is_overdue() {
     String html = render(300, row("Notify", "/cases/T-1", -200_000, false));
     assertTrue(html.contains("govuk-tag--red"), html);
-    assertTrue(html.contains("Overdue by 2 days"), html);
+    assertTrue(html.contains("2 days overdue"), html);
     assertTrue(html.contains("Showing 26 to 26 of 300"), html);
     assertTrue(html.contains("aria-label=\"Page 12\""), html);
   }
@@ -53,8 +53,8 @@ class WorkPageTest {
   @Test
   void never_shows_a_target_as_overdue() {
     String html = render(300, row("Report", "/cases/T-1", -200_000, true));
-    assertTrue(html.contains("Target passed by 2 days"), html);
-    assertFalse(html.contains("Overdue by"), html);
+    assertTrue(html.contains("2 days past target"), html);
+    assertFalse(html.contains("days overdue"), html);
   }
 
   @Test
