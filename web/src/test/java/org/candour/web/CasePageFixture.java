@@ -390,6 +390,21 @@ public final class CasePageFixture {
     return this;
   }
 
+  /** Records an event now, without the earlier work that its rules require. */
+  public CasePageFixture unchecked(JournalEvent event) {
+    journal.add(
+        new JournalEntry(
+            caseFile().subject(),
+            journal.size() + 1L,
+            RecordCopy.with(
+                RecordCopy.with(journal.get(0).metadata(), "recorded", NOW),
+                "happened",
+                new AtInstant(NOW)),
+            event,
+            new Verdict(true, List.of(), Map.of())));
+    return this;
+  }
+
   /** Records these events as soon as the case is referred. */
   public CasePageFixture onReferral(JournalEvent... events) {
     return withAt(THEN, events);

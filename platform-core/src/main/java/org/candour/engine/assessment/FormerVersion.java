@@ -9,8 +9,10 @@ import java.util.Optional;
  * decision back.
  *
  * @param retired the steps that were then completed or late, and that no longer count as such
+ * @param sentBack whether a decision was sent back, rather than the review moved
  */
-public record FormerVersion(ReviewStatus review, List<StepStatus> retired, LocalDate moved) {
+public record FormerVersion(
+    ReviewStatus review, List<StepStatus> retired, LocalDate moved, boolean sentBack) {
   public FormerVersion {
     retired = List.copyOf(retired);
   }

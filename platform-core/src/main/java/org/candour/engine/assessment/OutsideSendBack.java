@@ -143,7 +143,8 @@ public record OutsideSendBack(ReviewStatus before, KnownEntry entry) {
                 resubmission().stream())
             .flatMap(round -> round)
             .toList(),
-        before.opened().day());
+        before.opened().day(),
+        true);
   }
 
   /** Returns the reply that ended a round, which its own step no longer shows. */

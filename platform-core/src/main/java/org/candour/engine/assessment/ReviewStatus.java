@@ -278,12 +278,26 @@ public record ReviewStatus(
     return with(tests, steps, offers, withoutReport, lateWork);
   }
 
+  public ReviewStatus with(List<StepStatus> steps, FormerVersion former) {
+    return with(tests, steps, offers, withoutReport, lateWork, Optional.of(former));
+  }
+
   private ReviewStatus with(
       List<TestReport> tests,
       List<StepStatus> steps,
       List<Offer> offers,
       Set<String> withoutReport,
       List<StepDeadline> lateWork) {
+    return with(tests, steps, offers, withoutReport, lateWork, former);
+  }
+
+  private ReviewStatus with(
+      List<TestReport> tests,
+      List<StepStatus> steps,
+      List<Offer> offers,
+      Set<String> withoutReport,
+      List<StepDeadline> lateWork,
+      Optional<FormerVersion> former) {
     return new ReviewStatus(
         review,
         type,

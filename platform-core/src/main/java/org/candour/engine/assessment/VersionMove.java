@@ -208,6 +208,6 @@ public record VersionMove(ReviewStatus before, KnownEntry move, Instant about) {
         retired.add(was);
       }
     }
-    return new FormerVersion(before, retired, move.happened().day());
+    return new FormerVersion(before, retired, move.happened().day(), false);
   }
 }

@@ -121,15 +121,19 @@ public record FirstLimit(
   /** Measures a review as the figures do: by the national Panel's date, if that binds it sooner. */
   public static Optional<FirstLimit> of(
       ReviewStatus review, Assessment assessment, Journal journal) {
+    ReviewStatus measured =
+        review
+            .settledEarlier(was -> underOwnVersion(was).flatMap(FirstLimit::met).map(met -> was))
+            .orElse(review);
     return of(review)
         .map(
             local ->
-                NationalDeadline.binding(review, assessment, journal)
+                NationalDeadline.binding(measured, assessment, journal)
                     .filter(
                         report -> !report.due().isAfter(local.due) && local.screenedOut.isEmpty())
                     .filter(
                         report ->
-                            stepsOf(review.type()).stream()
+                            stepsOf(measured.type()).stream()
                                 .map(Step::id)
                                 .anyMatch(report.steps()::contains))
                     .map(report -> report.replace(local))

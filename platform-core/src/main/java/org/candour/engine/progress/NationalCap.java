@@ -1,12 +1,17 @@
 package org.candour.engine.progress;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.StatutoryNotices;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.FormerVersion;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Journal;
 
@@ -20,25 +25,71 @@ import org.candour.engine.validation.Journal;
 public record NationalCap(Assessment assessment, Journal journal) {
   /** Returns a review with the dates to which it is held. */
   public ReviewStatus applyTo(ReviewStatus review) {
+    ReviewStatus settled = review.former().map(was -> keepingPast(review, was)).orElse(review);
     return NationalDeadline.binding(review, assessment, journal)
         .filter(report -> !isBeingDoneAgain(review))
         .map(
             report ->
-                review.with(
-                    review.steps().stream()
+                settled.with(
+                    settled.steps().stream()
                         .map(
                             step ->
                                 isNeeded(step.step(), review, report) ? capped(step, report) : step)
                         .toList()))
-        .orElse(review);
+        .orElse(settled);
+  }
+
+  /** Work that was done before a move, or before a decision was sent back, keeps its dates. */
+  private ReviewStatus keepingPast(ReviewStatus review, FormerVersion former) {
+    ReviewStatus held = applyTo(former.review());
+    List<StepDeadline> earlier =
+        Stream.concat(held.steps().stream(), held.retired().stream())
+            .flatMap(step -> step.due().stream())
+            .filter(due -> due.met().isPresent() && due.uncapped().isPresent())
+            .toList();
+    return review.with(
+        withEarlier(review.steps(), earlier),
+        new FormerVersion(
+            held.with(withEarlier(former.review().steps(), earlier)),
+            withEarlier(former.retired(), earlier),
+            former.moved(),
+            former.sentBack()));
+  }
+
+  private static List<StepStatus> withEarlier(List<StepStatus> steps, List<StepDeadline> earlier) {
+    return earlier.isEmpty()
+        ? steps
+        : steps.stream()
+            .map(
+                step ->
+                    step.withDeadlines(
+                        step.due().stream().map(due -> asHeld(due, earlier)).toList()))
+            .toList();
+  }
+
+  private static StepDeadline asHeld(StepDeadline due, List<StepDeadline> earlier) {
+    return earlier.stream()
+        .filter(
+            was ->
+                was.step().equals(due.step())
+                    && was.rule().id().equals(due.rule().id())
+                    && was.target() == due.target()
+                    && was.met().equals(due.met())
+                    && was.uncapped()
+                        .map(DeadlineCalculation::tooLateFrom)
+                        .equals(due.calculation().map(DeadlineCalculation::tooLateFrom)))
+        .findFirst()
+        .orElse(due);
   }
 
   /** Work that was sent back after the report had gone is not owed by the Panel's first date. */
   private static boolean isBeingDoneAgain(ReviewStatus review) {
     return review
         .former()
-        .flatMap(was -> FirstLimit.of(was.review()))
-        .flatMap(FirstLimit::met)
+        .filter(
+            was ->
+                (was.sentBack() && FirstLimit.of(was.review()).flatMap(FirstLimit::met).isPresent())
+                    || isBeingDoneAgain(was.review()))
         .isPresent();
   }
 

@@ -20,8 +20,10 @@ import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.store.DueRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -235,6 +237,72 @@ class LateReferralTest {
     assertThat(ReviewProgress.of(late.reviews().get(0), late.about()).clock().orElseThrow())
         .matches(StatutoryClock::passed)
         .matches(clock -> clock.deadline().state() == StepDeadline.State.OVERDUE);
+  }
+
+  @Test
+  void stays_late_when_it_moves_to_another_version_of_the_policy() {
+    CasePageFixture fixture = reportedLate();
+    CaseFile before = fixture.caseFile();
+
+    fixture.movedTo(fixture.framework);
+
+    assertStaysLate(before, fixture.caseFile());
+  }
+
+  @Test
+  void stays_late_when_its_decision_is_sent_back_but_the_new_one_is_not_overdue() {
+    CasePageFixture fixture = reportedLate();
+    CaseFile before = fixture.caseFile();
+    CaseFile after =
+        fixture
+            .unchecked(new ScrutinyEvent.DecisionReopened("review-1", "decision", 1, Map.of()))
+            .caseFile();
+
+    assertStaysLate(before, after);
+    StepStatus again = assess(after).step("review-1", "decision").orElseThrow();
+    assertThat(again.state()).isEqualTo(StepStatus.State.OPEN);
+    assertThat(again.due()).noneMatch(due -> due.state() == StepDeadline.State.OVERDUE);
+  }
+
+  private static void assertStaysLate(CaseFile before, CaseFile after) {
+    assertThat(verdicts(before))
+        .contains("decision MET_LATE 2026-03-09", "outcome-to-panel MET_LATE 2026-03-09");
+    assertThat(verdicts(after)).isEqualTo(verdicts(before));
+    assertThat(measured(after)).isEqualTo(measured(before));
+  }
+
+  /** The report goes on 16 March, which is after the national date and before the policy's. */
+  private static CasePageFixture reportedLate() {
+    return notifiedOn("2026-02-16")
+        .advance()
+        .unchecked(stepDone("review-1", "collated"))
+        .unchecked(stepDone("review-1", "papers-sent"))
+        .unchecked(
+            new DecisionEvent.DecisionMade(
+                "review-1", "decision", "lcspr", Map.of(), Optional.empty(), Optional.empty()))
+        .unchecked(stepDone("review-1", "outcome-to-panel"));
+  }
+
+  private static Assessment assess(CaseFile file) {
+    return Engine.assess(file, CasePageFixture.NOW, CasePageFixture.NOW);
+  }
+
+  private static FirstLimit measured(CaseFile file) {
+    return new CaseSummariser(file, assess(file))
+        .summarise("case")
+        .reviews()
+        .get(0)
+        .limit()
+        .orElseThrow();
+  }
+
+  private static Set<String> verdicts(CaseFile file) {
+    ReviewStatus review = assess(file).reviews().get(0);
+    return Stream.concat(review.steps().stream(), review.retired().stream())
+        .flatMap(step -> step.due().stream())
+        .filter(due -> due.met().isPresent() && due.day().isPresent())
+        .map(due -> due.step() + " " + due.state() + " " + due.day().orElseThrow())
+        .collect(Collectors.toSet());
   }
 
   private static Task.Timing ownLimit(CasePageFixture fixture) {
