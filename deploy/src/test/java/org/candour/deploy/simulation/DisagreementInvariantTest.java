@@ -24,6 +24,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.late.LateItem;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -161,9 +162,14 @@ class DisagreementInvariantTest {
   private static void decideAgain(World world, String reference) {
     CaseState before = CaseState.read(world, reference);
     Task task = tasks(world, reference).get(0);
-    assertThat(task.dueBefore()).isEmpty();
-    assertThat(world.casework().late().list(world.manager()).orElseThrow().toString())
-        .contains(reference, task.name());
+    assertThat(task.isTarget()).as("No policy sets a time limit for the answer").isTrue();
+    assertThat(world.casework().late().list(world.manager()).orElseThrow().items())
+        .filteredOn(item -> item.reference().equals(reference))
+        .flatMap(LateItem::tasks)
+        .anyMatch(
+            line ->
+                line.task().step().equals(task.step())
+                    && line.standing() == Task.Standing.CHALLENGED);
     TenantUser owner =
         world.cast().user(before.owners(task, world.cast().everyone()).findFirst().orElseThrow());
     VisibleChallenge shown =
