@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.lists.ListRows;
@@ -41,6 +42,10 @@ final class LatenessChecks {
   /** These lapse or can be skipped, apart from a challenge, which is listed at once. */
   private static final Set<Task.Kind> NOT_OWED =
       Set.of(Task.Kind.SEND_PACK, Task.Kind.COMMENT, Task.Kind.ANSWER_CHALLENGE);
+
+  private static final String INCOMPLETE =
+      " This copy may be incomplete, because at least one case is closed to the person who made"
+          + " this copy. Ask the business unit for the full list.";
 
   private final World world;
   private final Neglect neglect;
@@ -304,7 +309,19 @@ final class LatenessChecks {
     same("Recurring tasks", duties, missedDuties);
   }
 
-  private void paper(TenantUser reader, LateList list) {
+  /** A reader's copy leaves out only the cases in which they have a conflict, and says so. */
+  private void paper(TenantUser reader, LateList whole) {
+    List<String> closed =
+        world.tally().cases().stream()
+            .filter(reference -> world.cast().hasConflict(reader.person(), reference))
+            .toList();
+    LateList list =
+        new LateList(
+            whole.day(),
+            whole.droppedSince(),
+            whole.items().stream().filter(item -> !closed.contains(item.reference())).toList(),
+            whole.moreDropped());
+    String note = (list.counts().remainder() + (closed.isEmpty() ? "" : INCOMPLETE)).strip();
     List<Passage> paper =
         world
             .casework()
@@ -315,9 +332,7 @@ final class LatenessChecks {
     same(
         "The opening of the paper for " + reader.person(),
         PlainPassages.texts(paper.get(0)).filter(text -> !text.equals("The position")).toList(),
-        Stream.of(list.counts().headline() + ".", list.counts().remainder())
-            .filter(text -> !text.isEmpty())
-            .toList());
+        Stream.of(list.counts().headline() + ".", note).filter(text -> !text.isEmpty()).toList());
 
     List<Passage.Labelled.Row> urgent =
         paper.stream()
@@ -338,7 +353,10 @@ final class LatenessChecks {
   private static boolean isAbout(Passage.Labelled.Row row, LateItem item) {
     Passage.RunIn sentence = (Passage.RunIn) row.passages().get(0);
     if (item.kind() == LateItem.Kind.ACTION) {
-      return sentence.before().strip().equals(item.lead().owner() + ":");
+      return sentence
+          .before()
+          .strip()
+          .matches("(?i)\\d+ actions? owned by " + Pattern.quote(item.lead().owner()));
     }
     return sentence.bold().contains(item.lead().name())
         || row.note().equals("Was due " + IN_PAPER.format(item.lead().first().orElseThrow()));
