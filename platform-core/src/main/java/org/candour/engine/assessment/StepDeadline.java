@@ -332,7 +332,13 @@ public record StepDeadline(
     return new StepDeadline(
         requirement,
         Party.of(party.code(), party.name()),
-        basis.withoutClocks(),
+        basis
+            .withoutClocks()
+            .withHistory(
+                basis.requested(),
+                basis.missed().filter(decided.day()::isAfter),
+                basis.first(),
+                basis.relaxed()),
         dueBefore,
         message,
         missed ? State.MISSED : State.NO_LONGER_ASKED,

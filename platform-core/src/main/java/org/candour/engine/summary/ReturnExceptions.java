@@ -130,9 +130,9 @@ final class ReturnExceptions {
         if (isReturn(pathway, step.step().id()) && step.closed().contains(asked.agency())) {
           asked
               .closure(work.journal())
-              .filter(closure -> hadNoDate(asked, closure))
-              .filter(closure -> counted.add(List.of(step.step().id(), asked.agency())))
-              .ifPresent(closure -> items.add(neverSent(asked, closure)));
+              .filter(closure -> !counted.contains(List.of(step.step().id(), asked.agency())))
+              .flatMap(closure -> closed(asked, closure))
+              .ifPresent(items::add);
         }
       }
     }
@@ -148,15 +148,30 @@ final class ReturnExceptions {
 
   /**
    * A return that is closed before its date is no longer wanted, which is not the agency's doing.
+   * It counts only if it had no date, or had missed one before it was given more time.
    */
-  private boolean hadNoDate(AgencyReturn asked, KnownEntry closure) {
-    return work.assessor().before(asked.review().review(), closure).stream()
-        .flatMap(was -> was.step(asked.duty().id()).stream())
-        .filter(step -> step.state() == StepStatus.State.OPEN)
-        .anyMatch(
-            step ->
-                step.owedBy(Optional.of(asked.agency())).due().stream()
-                    .noneMatch(due -> !due.target() && due.dueBefore().isPresent()));
+  private Optional<ExceptionItem> closed(AgencyReturn asked, KnownEntry closure) {
+    String step = asked.duty().id();
+    Optional<ReviewStatus> before = work.assessor().before(asked.review().review(), closure);
+    Optional<StepStatus> open =
+        before.flatMap(was -> was.step(step)).filter(was -> was.state() == StepStatus.State.OPEN);
+    if (open.isEmpty()) {
+      return Optional.empty();
+    }
+    List<StepDeadline> dated =
+        open.get().owedBy(Optional.of(asked.agency())).due().stream()
+            .filter(due -> !due.target() && due.dueBefore().isPresent())
+            .toList();
+    if (dated.isEmpty()) {
+      return Optional.of(neverSent(asked, closure));
+    }
+    Optional<Settlement> settled = Optional.of(Settlement.by(closure));
+    return dated.stream()
+        .sorted(StepDeadline.SOONEST)
+        .flatMap(due -> missed(before.orElseThrow(), due, Optional.empty()).stream())
+        .filter(timing -> closure.happened().day().isAfter(timing.firstDue()))
+        .findFirst()
+        .map(timing -> item(asked.review(), step, asked.agency(), timing, settled));
   }
 
   private ExceptionItem neverSent(AgencyReturn asked, KnownEntry closure) {
@@ -185,9 +200,7 @@ final class ReturnExceptions {
   /** Returns the dates of a return if its agency missed one, given when it was sent. */
   private Optional<Timing> missed(
       ReviewStatus pathway, StepDeadline due, Optional<EventTime> sent) {
-    if (due.target()
-        || due.dueBefore().isEmpty()
-        || due.state() == StepDeadline.State.NO_LONGER_ASKED) {
+    if (due.target() || due.dueBefore().isEmpty()) {
       return Optional.empty();
     }
     Optional<String> lateBy = sent.flatMap(due::lateAt);

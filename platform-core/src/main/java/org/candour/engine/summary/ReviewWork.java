@@ -106,8 +106,9 @@ record ReviewWork(
   }
 
   /**
-   * Returns the deadlines that were overdue when an outcome closed the review. Their steps are no
-   * longer required, and so no longer show them.
+   * Returns the deadlines that were overdue when an outcome closed the review, and those of returns
+   * that had been overdue until they were given more time. Their steps are no longer required, and
+   * so no longer show them.
    */
   Stream<StepDeadline> overdueAtClosing(ReviewStatus pathway) {
     Optional<StepStatus> closing =
@@ -138,7 +139,8 @@ record ReviewWork(
         .flatMap(was -> was.steps().stream())
         .filter(step -> wasOwed.test(step) && dropped.contains(step.step().id()))
         .flatMap(step -> step.due().stream())
-        .filter(due -> due.state() == StepDeadline.State.OVERDUE);
+        .filter(
+            due -> due.state() == StepDeadline.State.OVERDUE || due.basis().missed().isPresent());
   }
 
   /** Returns an exception that an entry is in itself, and that leaves nothing to do. */

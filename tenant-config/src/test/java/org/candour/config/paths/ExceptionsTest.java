@@ -22,6 +22,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
@@ -300,6 +301,41 @@ class ExceptionsTest {
     assertThat(items(driver))
         .extracting(ExceptionItem::detail)
         .containsExactly(Detail.RETURN_NOT_SENT);
+  }
+
+  /** The return is due on 16 March, and then on the 27th. It stops being owed on the 20th. */
+  @ParameterizedTest(name = "more time is given on {0}, and the return is ended by {1}")
+  @CsvSource({
+    "2026-03-16, none, 0",
+    "2026-03-18, none, 1",
+    "2026-03-16, stop, 0",
+    "2026-03-18, stop, 1",
+    "2026-03-16, closing, 0",
+    "2026-03-18, closing, 1"
+  })
+  void a_return_that_was_late_when_given_more_time_stays_missed_once_it_is_no_longer_owed(
+      String given, String ending, int missed) {
+    notified().does(driver.agencies("hospital"));
+    give(given, "2026-03-27");
+    assertThat(items(driver)).hasSize(missed);
+
+    if (ending.equals("closing")) {
+      driver
+          .on("2026-03-20")
+          .does(
+              new ReturnEvent.ReturnClosed(
+                  CaseDriver.REVIEW,
+                  "returns",
+                  "hospital",
+                  Map.of(ReturnEvent.REASON, CaseDriver.text("Invented."))));
+    } else {
+      decide("2026-03-20", ending);
+    }
+
+    assertThat(items(driver))
+        .hasSize(missed)
+        .allMatch(item -> item.detail() == Detail.RETURN_NOT_SENT && !item.isOwed())
+        .allMatch(item -> item.arose().equals(LocalDate.of(2026, 3, 17)));
   }
 
   @Test
