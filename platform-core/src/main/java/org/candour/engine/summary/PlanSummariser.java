@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
 import org.candour.domain.journal.ProposalEvent;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
@@ -25,7 +26,7 @@ record PlanSummariser(List<KnownEntry> entries) {
                     each.recommendation(),
                     dayOf(entry -> entry.sequence() == each.firstMade()).orElseThrow(),
                     each.answer()
-                        .filter(answer -> each.needsNoAction())
+                        .filter(answer -> answer.response() == Response.NOT_ACCEPTED)
                         .flatMap(answer -> dayOf(entry -> entry.event().equals(answer)))))
         .toList();
   }

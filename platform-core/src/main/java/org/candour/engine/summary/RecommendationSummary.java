@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A recommendation without its text.
  *
- * @param declined when the partnership said why it needs no action
+ * @param declined when the partnership answered that it does not accept it
  */
 public record RecommendationSummary(String id, LocalDate made, Optional<LocalDate> declined) {
   Optional<RecommendationSummary> asAt(LocalDate day) {

@@ -26,6 +26,8 @@ import org.candour.engine.summary.RecommendationSummary;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Rewording an adopted recommendation")
 class RewordingTest {
@@ -152,6 +154,16 @@ class RewordingTest {
         .reviews()
         .get(0)
         .recommendations();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_ACCEPTED, true", "MET_ANOTHER_WAY, false"})
+  void counts_as_not_acted_on_only_if_it_was_not_accepted(Response given, boolean declined) {
+    driver.does(response(FIRST, given, Optional.empty()));
+    propose(FIRST);
+    agreePlan();
+
+    assertThat(summaries()).map(made -> made.declined().isPresent()).containsExactly(declined);
   }
 
   @Test
