@@ -3,6 +3,8 @@ package org.candour.deploy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.PublicationCommand;
 import org.candour.application.common.command.TenantUser;
@@ -28,7 +30,15 @@ class WithdrawnReportTest {
       World world = World.open(installation, new Policy("kent", false), 1);
       TenantUser manager = world.manager();
       FigureChecks figures = new FigureChecks(world);
-      Simulation simulation = new Simulation(world, Observer.NONE);
+      Simulation simulation =
+          new Simulation(
+              world,
+              Observer.NONE,
+              Event.without(
+                  Simulation.TALLIED_EVENTS,
+                  Map.of(
+                      "the year must have one published review", List.of(Event.HISTORY_IMPORTED))),
+              false);
       String reference =
           simulation.refer(
               world.framework().reviews().get("rapid-review"),
