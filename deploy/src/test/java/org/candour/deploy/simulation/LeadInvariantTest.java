@@ -158,10 +158,21 @@ class LeadInvariantTest {
   private void check(Set<PersonId> responsible) {
     for (int act = 0; act <= ACTS; act++) {
       if (act > 0 && simulation.isPlaying()) {
-        simulation.playOneAct();
+        playOneAct();
       }
       world.clock().standStillAt(world.clock().instant(), () -> compare(responsible));
     }
+  }
+
+  /** An act can replace a member of the business unit, if a task was given to them by name. */
+  private void playOneAct() {
+    List<PersonId> before = world.cast().everyone();
+    simulation.playOneAct();
+    List<PersonId> after = world.cast().everyone();
+    before.stream().filter(person -> !after.contains(person)).forEach(unit::remove);
+    world.read(request -> request.authority().businessUnitMembers()).stream()
+        .filter(member -> after.contains(member) && !before.contains(member))
+        .forEach(unit::add);
   }
 
   private void compare(Set<PersonId> responsible) {
@@ -203,7 +214,7 @@ class LeadInvariantTest {
             .casework()
             .home()
             .unitTasks(world.cast().user(member), whose, ListRows.WorkFilter.Due.ALL, 1, false)
-            .orElseThrow()
+            .orElseThrow(() -> new AssertionError(member + " has no list of the unit's tasks."))
             .tasks()
             .page()
             .rows());
