@@ -5,6 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGraph;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -18,6 +22,10 @@ final class LateDeadlines {
   private record Cleared(long by, StepDeadline deadline) {}
 
   private final List<Cleared> cleared = new ArrayList<>();
+
+  /** Returns that were overdue when work was sent back, and have been given no other date. */
+  private final List<Cleared> overdueReturns = new ArrayList<>();
+
   private List<StepDeadline> shown = List.of();
   private List<KnownEntry> active = List.of();
   private long lastSeen;
@@ -43,17 +51,45 @@ final class LateDeadlines {
             .filter(was -> isCleared(was, now))
             .forEach(was -> cleared.add(new Cleared(entry.sequence(), was)));
       }
+      if (entry.sequence() > lastSeen && sendsBack(entry, state)) {
+        shown.stream()
+            .filter(was -> was.state() == StepDeadline.State.OVERDUE && was.agency().isPresent())
+            .forEach(was -> overdueReturns.add(new Cleared(entry.sequence(), was)));
+      }
       lastSeen = Math.max(lastSeen, entry.sequence());
     }
+    overdueReturns.removeIf(was -> now.stream().anyMatch(is -> redates(is, was.deadline())));
     shown = now;
   }
 
   /** Withdrawing the entry that sent work back puts its deadlines on the steps again. */
   Stream<StepDeadline> clearedFrom(ReviewStatus review) {
-    return cleared.stream()
+    Stream<Cleared> noLongerShown =
+        overdueReturns.stream()
+            .filter(was -> shown.stream().noneMatch(is -> is.covers(was.deadline())));
+    return Stream.concat(cleared.stream(), noLongerShown)
         .filter(each -> active.stream().anyMatch(entry -> entry.sequence() == each.by()))
         .map(Cleared::deadline)
         .filter(due -> due.review().equals(review.review()));
+  }
+
+  private static boolean sendsBack(KnownEntry entry, CaseState state) {
+    return ReviewStepKey.from(entry.event())
+        .flatMap(key -> state.assessment().step(key.review(), key.step()))
+        .filter(status -> !(status.step() instanceof Step.Obligation))
+        .flatMap(
+            status ->
+                ReviewJournalIndex.outcomeOf(entry.event())
+                    .filter(outcome -> !StepGraph.repeatedAfter(status.step(), outcome).isEmpty()))
+        .isPresent();
+  }
+
+  /** Whether a deadline is for the same work as an earlier one, with another date. */
+  private static boolean redates(StepDeadline is, StepDeadline was) {
+    return is.requirement().equals(was.requirement())
+        && is.agency().equals(was.agency())
+        && is.dueBefore().isPresent()
+        && !is.dueBefore().equals(was.dueBefore());
   }
 
   /** Each round of a recurring duty, and each action, has a date of its own. */
@@ -62,12 +98,19 @@ final class LateDeadlines {
         .allMatch(step -> step.recurrence().isEmpty() && !step.items().reportsOnActions());
   }
 
-  /** An agency's own deadline goes when it answers, and the step's then stands for it. */
+  /**
+   * An agency's own deadline goes when it answers, and the step's then stands for it. A date that
+   * is brought forward, as by a late notification, is still one deadline.
+   */
   private static boolean isCleared(StepDeadline was, List<StepDeadline> now) {
     List<StepDeadline> same =
         now.stream().filter(is -> is.review().equals(was.review()) && is.covers(was)).toList();
     return was.wasLate()
         ? same.stream().noneMatch(StepDeadline::wasLate)
-        : was.state() == StepDeadline.State.OVERDUE && was.agency().isEmpty() && same.isEmpty();
+        : was.state() == StepDeadline.State.OVERDUE
+            && was.agency().isEmpty()
+            && same.isEmpty()
+            && now.stream()
+                .noneMatch(is -> redates(is, was) && StepDeadline.SOONEST.compare(is, was) < 0);
   }
 }
