@@ -1,6 +1,7 @@
 package org.candour.deploy.simulation;
 
 import java.time.LocalDate;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,9 +108,14 @@ record ReturnWork(Visit visit) {
     }
     Map<String, Respondents> respondents =
         visit.casework().returnRequests().respondents(visit.user(), visit.reference());
-    for (String agency : visit.status().awaited()) {
+    Journal journal = Journal.of(visit.view().history());
+    Set<String> owing = new LinkedHashSet<>(visit.status().awaited());
+    AgencyReturn.of(visit.review(), visit.status()).stream()
+        .filter(of -> !of.owedQuestions(journal, visit.view().assessment()).isEmpty())
+        .forEach(of -> owing.add(of.agency()));
+    for (String agency : owing) {
       boolean hasLeft =
-          AccessRecord.of(Journal.of(visit.view().history()))
+          AccessRecord.of(journal)
               .representativesOf(agency)
               .contact()
               .filter(contact -> !visit.world().cast().everyone().contains(contact))

@@ -12,8 +12,10 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.AgencyQuestion;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.tasks.PlanTasks;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.VisibleTask;
 
@@ -50,13 +52,19 @@ record TaskChecks(World world) implements Observer {
 
   /** An agency whose contact has gone cannot answer until the business unit names another. */
   private static boolean awaitsNewContact(CaseState state, Task task) {
+    // The contact for a question is named on the return that it is about.
+    String step =
+        QuestionTasks.questionOf(task)
+            .flatMap(id -> AgencyQuestion.find(state.file().journal(), state.assessment(), id))
+            .map(question -> question.asked().step())
+            .orElse(task.step());
     return task.kind().isForAgency()
         && state.current().stream()
             .anyMatch(
                 other ->
                     other.kind() == Task.Kind.CHASE
                         && other.isTarget()
-                        && other.step().equals(task.step()));
+                        && other.step().equals(step));
   }
 
   /** A reviewer who was appointed outside cannot act until the business unit invites them. */

@@ -92,6 +92,18 @@ public record AgencyReturn(ReviewStatus review, StepStatus step, String agency) 
         && status() != Status.NOT_REQUESTED;
   }
 
+  /** Whether its agency needs a contact, to send the return or to reply to a question about it. */
+  public boolean needsContact(Journal journal, Assessment assessment) {
+    return status().isOwed() || !owedQuestions(journal, assessment).isEmpty();
+  }
+
+  /** Returns the questions about it to which its agency still owes a reply. */
+  public List<AgencyQuestion> owedQuestions(Journal journal, Assessment assessment) {
+    return AgencyQuestion.in(journal, assessment).stream()
+        .filter(question -> question.status().isOwed() && question.isAbout(key(), agency))
+        .toList();
+  }
+
   /** Returns the name of the response that was chosen for a duty. */
   public static String responseLabel(Step.Obligation step, Optional<String> answer) {
     return answer

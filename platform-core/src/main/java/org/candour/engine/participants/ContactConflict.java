@@ -8,7 +8,10 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
 
-/** An outstanding return whose contact has a conflict of interest and has not been replaced. */
+/**
+ * A return that is outstanding, or has an unanswered question, and whose contact has a conflict of
+ * interest and has not been replaced.
+ */
 public record ContactConflict(AgencyReturn of, PersonId person) {
 
   /** Returns the returns in a case for which the business unit has to name another contact. */
@@ -19,7 +22,7 @@ public record ContactConflict(AgencyReturn of, PersonId person) {
     }
     Authority authority = caseFile.authorityAt(assessment.about());
     return AgencyReturn.in(assessment).stream()
-        .filter(owed -> owed.status().isOwed())
+        .filter(owed -> owed.needsContact(caseFile.journal(), assessment))
         .flatMap(
             owed ->
                 conflicted.stream()

@@ -62,8 +62,7 @@ record AgencyTasks(
     Optional<Task> awaited =
         firstProposal()
             .map(proposal -> answerTo(proposal, answers))
-            .or(() -> replaceConflictedContact(answers))
-            .or(() -> replaceLeaver(answers))
+            .or(() -> replaceContact(answers))
             .or(() -> giveDueDate(answers));
     if (awaited.isPresent()) {
       tasks.add(awaited.get());
@@ -108,6 +107,11 @@ record AgencyTasks(
         .orElse(TaskOwner.BUSINESS_UNIT);
   }
 
+  /** Returns the task of naming another contact for an agency that owes one of these answers. */
+  Optional<Task> replaceContact(List<Task> answers) {
+    return replaceConflictedContact(answers).or(() -> replaceLeaver(answers));
+  }
+
   /** A contact who has a conflict of interest can no longer open the case. */
   private Optional<Task> replaceConflictedContact(List<Task> answers) {
     return ContactConflict.in(caseFile, assessment).stream()
@@ -115,6 +119,7 @@ record AgencyTasks(
             conflict ->
                 conflict.of().review().review().equals(review.review())
                     && conflict.of().duty().id().equals(status.step().id()))
+        .filter(conflict -> ownerOf(conflict.of(), answers).isPresent())
         .findFirst()
         .flatMap(
             conflict ->
@@ -190,12 +195,14 @@ record AgencyTasks(
   }
 
   private static String nameOf(AgencyReturn owed, List<Task> answers) {
+    return ownerOf(owed, answers).map(TaskOwner::name).orElse("an agency");
+  }
+
+  private static Optional<TaskOwner> ownerOf(AgencyReturn owed, List<Task> answers) {
     return answers.stream()
         .map(Task::owner)
         .filter(owner -> owner.agency().equals(Optional.of(owed.agency())))
-        .map(TaskOwner::name)
-        .findFirst()
-        .orElse("an agency");
+        .findFirst();
   }
 
   /** The agency is waiting for the business unit, so the target is the next working day. */

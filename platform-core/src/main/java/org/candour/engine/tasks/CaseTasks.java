@@ -112,6 +112,8 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         .forEach(task -> byCode.put(task.code(), task));
     PlanTasks.timeRequests(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
     QuestionTasks.in(caseFile, assessment).forEach(task -> byCode.put(task.code(), task));
+    QuestionTasks.newContacts(caseFile, assessment)
+        .forEach(task -> byCode.putIfAbsent(task.code(), task));
     ProtectionTask.of(caseFile, assessment).ifPresent(task -> byCode.put(task.code(), task));
     pause.check().ifPresent(task -> byCode.put(task.code(), task));
     List<Task> ranked = new ArrayList<>();

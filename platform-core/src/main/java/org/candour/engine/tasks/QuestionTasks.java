@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.domain.pathway.Owner;
 import org.candour.engine.assessment.AgencyQuestion;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 
@@ -19,6 +20,24 @@ public final class QuestionTasks {
         .filter(question -> question.status().isOwed())
         .map(question -> task(question, caseFile))
         .toList();
+  }
+
+  /** Returns the business unit's tasks of replacing a contact who can no longer reply. */
+  static List<Task> newContacts(CaseFile caseFile, Assessment assessment) {
+    return AgencyQuestion.in(caseFile.journal(), assessment).stream()
+        .filter(question -> question.status().isOwed())
+        .flatMap(question -> newContact(question, caseFile, assessment).stream())
+        .toList();
+  }
+
+  private static Optional<Task> newContact(
+      AgencyQuestion question, CaseFile caseFile, Assessment assessment) {
+    return AgencyReturn.find(
+            assessment, question.asked().review(), question.asked().step(), question.agency())
+        .flatMap(
+            about ->
+                new AgencyTasks(caseFile, assessment, about.review(), about.step())
+                    .replaceContact(List.of(task(question, caseFile))));
   }
 
   /** Returns the task of replying, whether or not the reply is still owed. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
@@ -194,7 +195,8 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
 
   private ReturnRequestService.NamedContact changeContact(
       ReturnChangeCommand.ChangeReturnContact change) {
-    owed();
+    RequestContext.OpenedCase opened = open();
+    managed(found -> found.needsContact(opened.journal().entries(), opened.assessment()));
     if (change.person().isPresent() == change.contact().isPresent()) {
       throw RollbackException.refused(
           Reason.input("person", "Select a person or enter a new contact, but not both."));
@@ -254,12 +256,16 @@ record ReturnChangeHandler(CommandContext context, String reference, ReturnChang
 
   /** Returns the return that the business unit is changing, which must be outstanding. */
   private AgencyReturn owed() {
+    return managed(found -> found.status().isOwed());
+  }
+
+  private AgencyReturn managed(Predicate<AgencyReturn> outstanding) {
     if (!context.caller().canManageCases()) {
       throw RollbackException.refused(
           Reason.authority("Only the business unit can change a request for a return."));
     }
     return find()
-        .filter(found -> found.status().isOwed())
+        .filter(outstanding)
         .orElseThrow(
             RollbackException.refusal(
                 Reason.integrity("agency", "This return is not outstanding.")

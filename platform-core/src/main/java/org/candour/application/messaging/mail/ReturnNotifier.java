@@ -26,6 +26,7 @@ import org.candour.engine.participants.ContactConflict;
 import org.candour.engine.participants.PendingTask;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.tasks.CaseTasks;
+import org.candour.engine.tasks.QuestionTasks;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -60,7 +61,7 @@ public final class ReturnNotifier {
     }
   }
 
-  /** Sends an outstanding request to the agency's new contact. */
+  /** Sends an outstanding request, and any unanswered questions, to the agency's new contact. */
   public static void sendRequest(
       MailEnqueuer mail, RequestContext.OpenedCase opened, AgencyReturn owed, PersonId contact) {
     if (InvitedPerson.isProvisional(contact)) {
@@ -69,22 +70,28 @@ public final class ReturnNotifier {
       links.invited(contact).ifPresent(invitee -> links.sendAgain(invitee, key));
       return;
     }
-    PendingTask.in(opened.assessment()).stream()
-        .filter(
-            task ->
-                task.review().equals(owed.review().review())
-                    && task.step().equals(owed.duty().id()))
-        .filter(
-            task ->
-                task.owner() instanceof Owner.OfAgency owner
-                    && owner.agency().equals(owed.agency()))
+    Stream<String> requests =
+        PendingTask.in(opened.assessment()).stream()
+            .filter(
+                task ->
+                    task.review().equals(owed.review().review())
+                        && task.step().equals(owed.duty().id()))
+            .filter(
+                task ->
+                    task.owner() instanceof Owner.OfAgency owner
+                        && owner.agency().equals(owed.agency()))
+            .map(PendingTask::code);
+    Stream<String> questions =
+        owed.owedQuestions(opened.journal().entries(), opened.assessment()).stream()
+            .map(QuestionTasks::codeOf);
+    Stream.concat(requests, questions)
         .forEach(
             task ->
                 mail.enqueue(
                     List.of(contact),
                     MailKind.YOURS,
                     opened.row().id(),
-                    task.code(),
+                    task,
                     "contact-" + opened.journal().entries().size()));
   }
 
@@ -206,7 +213,9 @@ public final class ReturnNotifier {
                       "Action needed: Name another contact for a return (" + reference + ")",
                       "An agency’s contact has a conflict of interest in case "
                           + reference
-                          + ", and can no longer send its return.",
+                          + (conflict.of().status().isOwed()
+                              ? ", and can no longer send its return."
+                              : ", and can no longer reply to a question about its return."),
                       MailItem.Link.to("Name another contact", "cases", reference, "returns")));
     }
     // An earlier release may have left this email in the queue. Agencies are now asked a question.

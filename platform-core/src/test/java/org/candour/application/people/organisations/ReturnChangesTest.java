@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import org.candour.application.Casework;
 import org.candour.application.Commands;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.questions.QuestionService;
 import org.candour.application.cases.returns.Respondents;
 import org.candour.application.cases.returns.ReturnLocator;
 import org.candour.application.cases.returns.ReturnRequestService;
@@ -23,6 +24,7 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
@@ -295,6 +297,47 @@ class ReturnChangesTest {
                 true)));
     assertThat(conflicted.get()).isEmpty();
     assertThat(asked.tasks()).doesNotContain("Name another contact for Mill School");
+  }
+
+  @Test
+  void a_conflict_after_the_return_asks_for_another_contact_only_while_a_question_is_owed(
+      TestStore db) {
+    Asked asked = Asked.on(db);
+    DirectoryFixture unit = asked.unit();
+    TenantUser ann = unit.user("ann");
+    String task = "Name another contact for Mill School";
+    var change =
+        new ReturnChangeCommand.ChangeReturnContact(
+            REVIEW, STEP, asked.school(), Optional.empty(), Optional.of(contact("sam")), true);
+    unit.onCase("jo", asked.reference(), Commands.sendReturn(asked.school(), "Seen twice."));
+    assertThat(refusedFields(asked.by("ann", change))).containsExactly("agency");
+    var questions =
+        new QuestionService(db.store(), db.cache(unit.framework()), unit::now, TestStore.FILES);
+    var ask = new QuestionCommand.AskQuestion(Set.of(asked.school()), "When?", TODAY.plusDays(7));
+    long question =
+        done(questions.execute(ann, asked.reference(), ask, CommandOptions.now()))
+            .all()
+            .get(0)
+            .id();
+    assertThat(asked.tasks()).doesNotContain(task);
+    unit.mails();
+
+    var conflict = Commands.conflict("jo", "A neighbour.");
+    done(
+        unit.casework()
+            .access()
+            .execute(unit.user("jo"), asked.reference(), conflict, CommandOptions.now()));
+    assertThat(asked.tasks()).contains(task);
+    asked.assertMailed("ann@council.example", "Action needed: Name another contact for a return");
+
+    var withdraw = new QuestionCommand.WithdrawQuestion(question);
+    done(questions.execute(ann, asked.reference(), withdraw, CommandOptions.now()));
+    assertThat(asked.tasks()).doesNotContain(task);
+    done(questions.execute(ann, asked.reference(), ask, CommandOptions.now()));
+    assertThat(asked.tasks()).contains(task);
+
+    done(asked.by("ann", change));
+    assertThat(asked.tasks()).doesNotContain(task);
   }
 
   @Test

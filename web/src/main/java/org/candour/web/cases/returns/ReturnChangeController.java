@@ -18,6 +18,7 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Journal;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ReturnUrls;
@@ -69,6 +70,7 @@ public class ReturnChangeController extends AbstractReturnController {
    * View model of the form.
    *
    * @param due the present due date; empty if there is none
+   * @param outstanding false if only a reply to a question is owed, so only the contact can change
    * @param people those with a role at the agency who could be its contact
    */
   public record View(
@@ -78,6 +80,7 @@ public class ReturnChangeController extends AbstractReturnController {
       String cancelUrl,
       String due,
       String meeting,
+      boolean outstanding,
       boolean takesDueDate,
       boolean needsReason,
       List<Option> people,
@@ -86,7 +89,7 @@ public class ReturnChangeController extends AbstractReturnController {
   @GET
   public Response form(@QueryParam("do") @DefaultValue("") String change) {
     CaseView view = open();
-    return find(view).status().isOwed()
+    return find(view).needsContact(Journal.of(view.history()), view.assessment())
         ? flow(view).show(FormData.empty().with("do", change))
         : PageResponses.redirectTo(ReturnUrls.tab(view));
   }
@@ -179,6 +182,7 @@ public class ReturnChangeController extends AbstractReturnController {
             ReturnUrls.tab(view),
             owed.dueDate().map(LondonTime::format).orElse(""),
             MoreTimeWarning.of(view, owed).forAnyDate(),
+            owed.status().isOwed(),
             owed.deadline().isPresent(),
             needsReason(view),
             people,

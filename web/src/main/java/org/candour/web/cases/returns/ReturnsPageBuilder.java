@@ -16,6 +16,7 @@ import org.candour.application.cases.questions.CaseQuestions;
 import org.candour.application.cases.returns.CaseReturns;
 import org.candour.application.cases.returns.ReceivedReturn;
 import org.candour.application.cases.returns.Respondents;
+import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.application.work.waiting.WaitingItem;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
@@ -25,12 +26,14 @@ import org.candour.domain.journal.ReturnEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.UploadedReturn;
+import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.tasks.Task;
@@ -174,19 +177,7 @@ public record ReturnsPageBuilder(
             .flatMap(this::pending)
             .map(proposal -> ProposalCard.of(view, proposal))
             .toList(),
-        managed.stream()
-            .flatMap(
-                owed ->
-                    people(owed).conflicted().stream()
-                        .map(
-                            person ->
-                                Link.to(
-                                    name(owed)
-                                        + " needs another contact: "
-                                        + person
-                                        + " has a conflict of interest",
-                                    ReturnUrls.of(view, owed) + "/change?do=contact")))
-            .toList(),
+        inOrder(review, step).flatMap(this::contactsNeeded).toList(),
         received.stream()
             .map(
                 sent ->
@@ -200,6 +191,34 @@ public record ReturnsPageBuilder(
             .filter(sent -> isOpen.test(sent.of()))
             .map(sent -> ReturnCard.of(sent, ReturnUrls.of(view, sent.of()), page))
             .toList());
+  }
+
+  /** Returns a link to name another contact, for each reason that the agency needs one. */
+  private Stream<Link> contactsNeeded(AgencyReturn of) {
+    if (!view.caller().canChangeCases() || !of.needsContact(journal(), view.assessment())) {
+      return Stream.empty();
+    }
+    String change = ReturnUrls.of(view, of) + "/change?do=contact";
+    String needs = name(of) + " needs another contact";
+    Respondents people = people(of);
+    if (people.conflicted().isEmpty() && !canChange(of) && lacksContact(of)) {
+      return Stream.of(Link.to(needs + " to reply to a question", change));
+    }
+    return people.conflicted().stream()
+        .map(person -> Link.to(needs + ": " + person + " has a conflict of interest", change));
+  }
+
+  /** Whether the agency has no one to ask, or its named contact has gone. */
+  private boolean lacksContact(AgencyReturn of) {
+    List<PersonId> present =
+        Stream.concat(people(of).people().stream(), people(of).invitees().stream())
+            .map(OrganisationContact::person)
+            .toList();
+    return AccessRecord.of(journal())
+        .representativesOf(of.agency())
+        .contact()
+        .map(named -> !present.contains(named))
+        .orElse(present.isEmpty());
   }
 
   private String summary(ReceivedReturn sent) {
