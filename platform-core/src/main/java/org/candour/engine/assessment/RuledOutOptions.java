@@ -1,6 +1,7 @@
 package org.candour.engine.assessment;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Facts;
@@ -9,6 +10,7 @@ import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepBranches;
+import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.StepStatus.State;
@@ -41,6 +43,7 @@ record RuledOutOptions(ReviewStatus review) {
                     .of(step.id())
                     .getOrDefault(decision.id(), Set.of())
                     .contains(option))
+        .filter(step -> !isAvoidable(step, decision, framework, facts))
         .flatMap(step -> excludedType(step, framework, facts).stream())
         .map(
             next ->
@@ -52,6 +55,22 @@ record RuledOutOptions(ReviewStatus review) {
                                 next.name(), next.onlyWhen().orElseThrow().evaluate(facts).why()))
                     .withRemedy("Select a different option, or check the case details."))
         .toList();
+  }
+
+  /** Whether a later decision has an outcome that can be chosen, and goes on without a task. */
+  private boolean isAvoidable(Step task, Step decision, Framework framework, Facts facts) {
+    ReviewType type = review.type();
+    Map<String, Set<String>> branches = StepBranches.in(type).of(task.id());
+    return type.steps().stream()
+        .filter(later -> later instanceof Step.Decision && branches.containsKey(later.id()))
+        .filter(later -> type.precedes(decision.id(), later.id()))
+        .filter(later -> !type.precedes(later.id(), decision.id()))
+        .anyMatch(
+            later ->
+                StepGraph.outcomeIds(later).stream()
+                    .filter(id -> !branches.getOrDefault(later.id(), Set.of()).contains(id))
+                    .filter(id -> !later.goesBack(id))
+                    .anyMatch(id -> startingExcluded(later, id, framework, facts).isEmpty()));
   }
 
   private static Optional<ReviewType> excludedType(Step step, Framework framework, Facts facts) {

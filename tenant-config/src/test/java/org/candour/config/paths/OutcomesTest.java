@@ -138,6 +138,41 @@ class OutcomesTest {
         .contains("starts “Thematic”, which is not for this case");
   }
 
+  /** The second review is only for deaths, and starts after one outcome of a second decision. */
+  private static CaseDriver withLaterDecision(String otherOutcome) {
+    String later =
+        "confirm: { decision: Confirmed, who: manager, after: [{ decide: start }], rule: NS-G-01,"
+            + " options: { go: Open it, other: %s }, if they disagree: not set }\n      open: {"
+                .formatted(otherOutcome);
+    CaseDriver c =
+        gathered(
+            "facts: { died: { name: They died, takes: yes or no, personal: no } }\n"
+                + SOUND
+                    .replace("name: Thematic\n", "name: Thematic\n    for: { fact: died }\n")
+                    .replace("{ decide: start }", "{ confirm: go }")
+                    .replace("open: {", later));
+    return c.does(new ReviewEvent.FactsRecorded(Map.of("died", CaseDriver.no())));
+  }
+
+  @Test
+  void an_outcome_is_allowed_if_a_later_decision_can_avoid_the_review_that_is_not_for_the_case() {
+    CaseDriver c = withLaterDecision("Leave it");
+    c.does(c.decides("decide", "start", Map.of()));
+
+    assertThat(c.refused(c.decides("confirm", "go", Map.of())))
+        .contains("starts “Thematic”, which is not for this case");
+    c.does(c.decides("confirm", "other", Map.of()));
+    assertThat(c.step("open").state()).isEqualTo(State.NOT_ASKED);
+  }
+
+  @Test
+  void a_later_decision_that_can_only_go_back_does_not_avoid_that_review() {
+    CaseDriver c = withLaterDecision("{ name: Think again, reopens: gather }");
+
+    assertThat(c.refused(c.decides("decide", "start", Map.of())))
+        .contains("starts “Thematic”, which is not for this case");
+  }
+
   @Test
   void two_reviews_cannot_start_each_other() {
     assertThat(
