@@ -1,5 +1,6 @@
 package org.candour.config.review;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
+import org.candour.config.BundledFrameworks;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.OriginMarker;
@@ -16,6 +18,7 @@ import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 
 /** A valid draft beside the version that it amends. */
@@ -109,26 +112,52 @@ public final class DraftComparison {
     return ChangeLine.all(changes(effects));
   }
 
-  /** Returns the template whose update the draft takes, if it takes one. */
+  /** Returns the template or bundled framework whose update the draft takes, if it takes one. */
   Optional<YamlLayout> update() {
-    return updatedTemplate()
-        .flatMap(template -> YamlLayout.of(TemplateCatalogue.current(template).text()));
+    return editions().findFirst();
   }
 
-  /** Returns the earlier editions of the template whose update the draft takes, newest first. */
+  /** Returns the earlier editions of the {@link #update}, newest first. */
   Stream<YamlLayout> earlierEditions() {
-    Optional<String> template = updatedTemplate();
-    return IntStream.iterate(TemplateCatalogue.newestEdition() - 1, n -> n >= 1, n -> n - 1)
-        .mapToObj(number -> template.flatMap(id -> TemplateCatalogue.edition(id, number)))
-        .flatMap(edition -> edition.flatMap(policy -> YamlLayout.of(policy.text())).stream());
+    return editions().skip(1);
   }
 
-  private Optional<String> updatedTemplate() {
+  private Stream<YamlLayout> editions() {
     Optional<OriginMarker> had = OriginMarker.in(oldText().yaml());
-    return OriginMarker.in(text().yaml())
-        .filter(marker -> !had.equals(Optional.of(marker)))
-        .flatMap(OriginMarker::template)
-        .filter(TemplateCatalogue.ids()::contains);
+    Optional<OriginMarker> taken =
+        OriginMarker.in(text().yaml()).filter(marker -> !had.equals(Optional.of(marker)));
+    Stream<String> texts =
+        taken
+            .map(
+                marker ->
+                    marker
+                        .template()
+                        .map(DraftComparison::editionsOf)
+                        .orElseGet(() -> versionsOf(oldFramework().partnership())))
+            .orElseGet(Stream::empty);
+    return texts.flatMap(text -> YamlLayout.of(text).stream());
+  }
+
+  private static Stream<String> editionsOf(String template) {
+    return TemplateCatalogue.ids().contains(template)
+        ? Stream.concat(
+            Stream.of(TemplateCatalogue.current(template).text()),
+            downFrom(TemplateCatalogue.newestEdition() - 1)
+                .flatMap(number -> TemplateCatalogue.edition(template, number).stream())
+                .map(edition -> edition.text()))
+        : Stream.empty();
+  }
+
+  private static Stream<String> versionsOf(PartnershipId partnership) {
+    return BundledFrameworks.partnerships().contains(partnership)
+        ? downFrom(BundledFrameworks.newestVersion(partnership))
+            .map(version -> BundledFrameworks.text(partnership, version))
+            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+        : Stream.empty();
+  }
+
+  private static Stream<Integer> downFrom(int newest) {
+    return IntStream.iterate(newest, n -> n >= 1, n -> n - 1).boxed();
   }
 
   List<PolicyChanges.Changed> sentences() {

@@ -184,7 +184,7 @@ final class NationalRules {
     return replacement.exists() && !replacement.is(Replacement.REPORT.keyword());
   }
 
-  /** Whether the draft takes an update of a template that has dropped one of its own sections. */
+  /** Whether the draft takes an update that has dropped one of its own sections. */
   private boolean isRemovedByUpdate(PolicyPath at) {
     return update.filter(template -> !template.has(at.text())).isPresent()
         && comparison.earlierEditions().anyMatch(edition -> edition.has(at.text()));
@@ -320,7 +320,7 @@ final class NationalRules {
     }
   }
 
-  /** The template is the source of the national rules, so what it says cannot weaken them. */
+  /** An update comes from the source of the national rules, so it cannot weaken them. */
   private boolean isFromUpdate(PolicyPath path, PolicyNode now) {
     return update
         .filter(template -> template.has(path.parent().text()) && template.node(path).equals(now))
@@ -346,10 +346,13 @@ final class NationalRules {
         .containsAll(old.items());
   }
 
-  /** Whether it is asked for again, or is a question that must be answered in the report. */
+  /**
+   * Whether it is asked for again, is no longer excused in past entries, or is a question that must
+   * be answered in the report.
+   */
   private static boolean staysRequired(PolicyPath at, String key, PolicyNode now) {
     if (!now.exists()) {
-      return key.equals(REPLACED_BY) || key.equals(DONE_WITH) || key.equals(SAME_AS);
+      return Set.of(REPLACED_BY, DONE_WITH, SAME_AS, "newly required").contains(key);
     }
     return key.equals(REPLACED_BY) && !at.isStep() && now.is(Replacement.REPORT.keyword());
   }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.config.edit.YamlLayout;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.tree.PolicyPath;
 import org.candour.domain.framework.Framework;
@@ -29,12 +30,14 @@ import org.candour.domain.rule.Sentence;
  * statutory step out.
  *
  * @param conditionChanged tests whether the step at a path has a different {@code when}
+ * @param fromUpdate tests whether the step at a path is as Candour's own update gives it
  */
 record ObstacleFinder(
     StatutorySteps statutory,
     ReviewType before,
     ReviewType after,
-    Predicate<PolicyPath> conditionChanged) {
+    Predicate<PolicyPath> conditionChanged,
+    Predicate<PolicyPath> fromUpdate) {
 
   static List<Obstacle> in(DraftComparison comparison) {
     Framework base = comparison.oldFramework();
@@ -42,13 +45,20 @@ record ObstacleFinder(
         step ->
             !NationalRules.withoutWording(comparison.oldText().at(step.child("when")))
                 .equals(NationalRules.withoutWording(comparison.text().at(step.child("when"))));
+    Optional<YamlLayout> update = comparison.update();
+    Predicate<PolicyPath> fromUpdate =
+        step ->
+            update
+                .map(source -> NationalRules.withoutWording(source.node(step)))
+                .filter(NationalRules.withoutWording(comparison.text().at(step))::equals)
+                .isPresent();
     StatutorySteps statutory = new StatutorySteps(base);
     List<Obstacle> found = new ArrayList<>();
     for (ReviewType old : base.pathways()) {
       comparison
           .framework()
           .pathway(old.id())
-          .map(now -> new ObstacleFinder(statutory, old, now, conditionChanged))
+          .map(now -> new ObstacleFinder(statutory, old, now, conditionChanged, fromUpdate))
           .ifPresent(finder -> found.addAll(finder.all()));
     }
     return found;
@@ -217,7 +227,8 @@ record ObstacleFinder(
   private boolean isNewEnding(Step closer, String outcome) {
     return closer.effect(outcome).closes()
         && ruleOf(closer).isEmpty()
-        && before.step(closer.id()).filter(old -> old.effect(outcome).closes()).isEmpty();
+        && before.step(closer.id()).filter(old -> old.effect(outcome).closes()).isEmpty()
+        && !fromUpdate.test(PolicyPath.ofStep(after, closer.id()));
   }
 
   private boolean drops(Step closer, String outcome, Step step) {

@@ -12,9 +12,11 @@ import org.candour.application.common.policytext.PolicyOrigin;
 import org.candour.application.common.policytext.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.edit.OriginMarker;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
+import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
@@ -76,6 +78,28 @@ class BundledUpdatesTest {
                 BundledFrameworks.framework(partnership).inForceFrom()))
         .isEmpty();
     assertThat(DraftComparison.of(own.text(), merged).orElseThrow().departures()).isEmpty();
+  }
+
+  @Test
+  void asks_for_a_reason_only_for_what_the_partnership_adds_to_the_update() {
+    PartnershipId partnership = new PartnershipId("mk-together");
+    String own = bundled(partnership, 8).text();
+    String newest = BundledUpdates.text(partnership, 9);
+    String steps = "reviews.child-rapid-review.steps.";
+    String update = new OriginMarker(9, Optional.empty()).applyTo(newest);
+    String more =
+        new YamlEdit.Remove(steps + "threshold-dispute.options.neither.unless done")
+            .applyTo(update);
+
+    assertThat(departures(own, update)).isEmpty();
+    assertThat(departures(own, more)).containsExactly("MK-H-06");
+    assertThat(departures(own, newest)).as("as its own edit").contains("NA-D-10", "MK-H-06");
+  }
+
+  private static List<String> departures(String base, String draft) {
+    return DraftComparison.of(base, draft).orElseThrow().departures().stream()
+        .map(Departure::rule)
+        .toList();
   }
 
   @Test

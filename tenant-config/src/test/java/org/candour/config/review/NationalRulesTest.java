@@ -130,6 +130,13 @@ class NationalRulesTest {
   }
 
   @Test
+  void aStepThatPastEntriesCouldSkipMayStopAllowingThat() {
+    String lenient = put(BASE, NOTICE + ".newly required", "yes");
+
+    assertThat(compare(lenient, BASE).departures()).isEmpty();
+  }
+
+  @Test
   void aReasonCountsOnlyInTheDraftThatGivesIt() {
     String relaxed = put(BASE, LIMIT + ".within", "6 working days");
     assertThat(new YamlPolicyTexts().unexplainedDepartures(BASE, relaxed)).hasSize(1);
