@@ -180,13 +180,14 @@ final class ChangeFinder {
           Stream.of(old, now)
               .allMatch(section -> !section.has(key) || section.get(key).isMapping());
       if (KeyGroup.TITLES.contains(key) && old.has(key) && now.has(key)) {
-        // The same question can be on several forms.
+        // The same question can be on several forms, and the same member on several panels.
         boolean question = !at.isRoot() && at.parent().endsWith("asks");
-        String form = question ? changes.in(at.parent().parent()) : "";
+        boolean ofPanel = at.isBelow(PolicyPath.of("bodies"));
+        String where = question || ofPanel ? changes.in(at.parent()) : "";
         changes.add(
             at,
             Risk.WORDING,
-            form + "“" + old.get(key) + "” is renamed “" + now.get(key) + "”",
+            where + "“" + old.get(key) + "” is renamed “" + now.get(key) + "”",
             question);
       } else if (sections && MEMBERS.containsKey(key)) {
         compareMembers(path, MEMBERS.getOrDefault(key, ""), old.get(key), now.get(key));

@@ -90,6 +90,15 @@ class DraftReviewTest {
   }
 
   @Test
+  void aRenamedMemberIsListedWithItsPanel() {
+    String draft =
+        put(TEMPLATE.text(), "bodies.safeguarding-partners.seats.police.name", "Police lead");
+
+    assertThat(lines(compare(TEMPLATE.text(), draft)))
+        .containsExactly("Safeguarding partners: “Police” is renamed “Police lead”");
+  }
+
+  @Test
   void anOutcomeThatGoesBackAsksNothing() {
     String draft =
         put(
