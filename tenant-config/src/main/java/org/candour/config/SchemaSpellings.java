@@ -202,11 +202,11 @@ final class SchemaSpellings {
 
   /**
    * Returns the canonical spelling of a reference, given the names that the document defines; empty
-   * if it needs no change.
+   * if it needs no change. A blank one is missing, not misspelt, which the parser reports.
    */
   static Optional<String> reference(String text, Predicate<String> isName) {
     String small = normaliseToLowerCase(text);
-    if (isPlain(text) && small.equals(text)) {
+    if (text.isBlank() || (isPlain(text) && small.equals(text))) {
       return Optional.empty();
     }
     String meant =

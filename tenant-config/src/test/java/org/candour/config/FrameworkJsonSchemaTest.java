@@ -144,6 +144,15 @@ class FrameworkJsonSchemaTest {
   }
 
   @Test
+  void a_blank_reference_is_an_error_of_structure_and_not_of_spelling() {
+    String blank = SmallFramework.SOUND.replace("is: local-authority", "is: \" \"");
+
+    assertThat(new FrameworkReader().read(blank).frameworkErrors())
+        .extracting(FrameworkError::kind)
+        .containsExactly(FrameworkError.Kind.BAD_VALUE);
+  }
+
+  @Test
   void every_key_has_a_description_and_an_example() {
     FrameworkSchema.parts()
         .forEach(
