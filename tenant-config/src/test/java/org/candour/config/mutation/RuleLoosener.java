@@ -66,6 +66,7 @@ final class RuleLoosener {
           ".*\\.((not if|takes a reason|blocks)(\\[\\d+])?|meets in public"
               + "|(prohibits|declare first)\\.[^.]+)");
 
+  private static final Pattern DEFINITION = Pattern.compile("rules\\[\\d+]");
   private static final Pattern QUESTION = Pattern.compile(".*\\.(asks|questions)\\.[^.]+");
   private static final Pattern GROUP_SETTING =
       Pattern.compile("bodies\\..*\\.(chair|quorum|decides by)");
@@ -114,10 +115,15 @@ final class RuleLoosener {
             rest.governed.add(part);
           }
         });
-    if (shares.isEmpty() || !rest.governed.isEmpty()) {
+    if (shares.isEmpty() || !rest.governed.stream().allMatch(RuleLoosener::onlyDefinesRule)) {
       shares.add(rest);
     }
     return shares;
+  }
+
+  /** An item of the top-level list gives a rule's words and level, and asks for nothing itself. */
+  private static boolean onlyDefinesRule(YamlNode part) {
+    return isAt(part, DEFINITION);
   }
 
   /** Returns the rule's id, with the path of the part if there is only one. */
