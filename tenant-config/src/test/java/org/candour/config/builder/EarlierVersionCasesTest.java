@@ -33,12 +33,14 @@ import org.candour.domain.journal.Verdict;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigration;
 import org.candour.engine.documents.Gaps;
@@ -94,14 +96,35 @@ class EarlierVersionCasesTest {
 
     /** Records an event as the business unit, which must be allowed to. */
     Stored after(JournalEvent event) {
-      String unit = framework().businessUnitPosts().iterator().next();
-      Ruling ruling = Engine.validate(caseFile, InMemoryJournal.act(unit, now, event));
+      Ruling ruling = rulingOn(event);
       assertThat(ruling).isInstanceOf(Ruling.Admitted.class);
       return new Stored(caseFile.plus(((Ruling.Admitted) ruling).entries().get(0)), now);
     }
 
+    private Ruling rulingOn(JournalEvent event) {
+      String unit = framework().businessUnitPosts().iterator().next();
+      return Engine.validate(caseFile, InMemoryJournal.act(unit, now, event));
+    }
+
     /** Puts a later bundled version into force today, and moves the case to it. */
     Stored movedTo(int version) {
+      Stored offered = withVersion(version);
+      return offered.after(offered.move(assessment()));
+    }
+
+    /** Returns why the case cannot move to a later bundled version yet, if it cannot. */
+    List<Reason> againstMoveTo(int version) {
+      Stored offered = withVersion(version);
+      return offered.rulingOn(offered.move(assessment())) instanceof Ruling.Refused refused
+          ? refused.reasons()
+          : List.of();
+    }
+
+    private JournalEvent move(Assessment before) {
+      return new CaseMigration(caseFile, before, framework()).entry();
+    }
+
+    private Stored withVersion(int version) {
       Framework own = framework();
       Framework next =
           BundledFrameworks.framework(own.partnership(), version)
@@ -113,7 +136,7 @@ class EarlierVersionCasesTest {
               new FrameworkHistory(List.of(own, next)),
               caseFile.calendar(),
               caseFile.appointments());
-      return new Stored(file, now).after(new CaseMigration(file, assessment(), next).entry());
+      return new Stored(file, now);
     }
 
     /** Changes the entries of a step into those that an earlier release could have stored. */
@@ -152,7 +175,7 @@ class EarlierVersionCasesTest {
                   states.add(Stored.of(played));
                 }
               });
-      Sample.of(3, states).forEach(state -> assertMovesWhole(state, version));
+      Sample.of(3, states).forEach(state -> assertWaitsOrMovesWhole(state, version));
       Stored last = states.get(states.size() - 1);
       assertMovesWhole(last, version);
       last.caseFile().journal().stream()
@@ -166,10 +189,37 @@ class EarlierVersionCasesTest {
         .anyMatch(id -> id.startsWith("question "));
   }
 
+  /** A decision finishes under its own version, so only one in progress may delay a move. */
+  private static void assertWaitsOrMovesWhole(Stored state, int version) {
+    List<Reason> against = state.againstMoveTo(9);
+    if (against.isEmpty()) {
+      assertMovesWhole(state, version);
+      return;
+    }
+    List<String> awaited = new ArrayList<>();
+    for (ReviewStatus review : state.assessment().reviews()) {
+      for (StepStatus status : review.steps()) {
+        Step step = status.step();
+        if (step instanceof Step.Endorsement && status.state() == StepStatus.State.OPEN) {
+          awaited.add("is awaiting a response: “" + step.name() + "”.");
+        } else if (step instanceof Step.Decision && status.state() == StepStatus.State.RETURNED) {
+          awaited.add("“" + step.name() + "” was sent back and is awaiting a new decision.");
+        }
+      }
+    }
+    assertThat(against)
+        .map(Reason::message)
+        .allMatch(message -> awaited.stream().anyMatch(message::endsWith));
+  }
+
   /** A case on version 7 changes only as it would on a move to version 8. */
   private static void assertMovesWhole(Stored state, int version) {
     Stored moved = state.movedTo(9);
     Stored expected = version == 8 ? state : state.movedTo(8);
+    boolean ends = metNoThreshold(state.assessment().reviews().get(0));
+    if (ends) {
+      assertThat(moved.assessment().reviews().get(0).ended()).isPresent();
+    }
     assertThat(moved.history()).startsWith(state.history().toArray(FormattedEntry[]::new));
     assertThat(moved.assessment().facts().values()).isEqualTo(state.assessment().facts().values());
     assertThat(moved.assessment().findings()).isEqualTo(expected.assessment().findings());
@@ -187,7 +237,33 @@ class EarlierVersionCasesTest {
                         CaseDifference.Kind.FORM,
                         CaseDifference.Kind.PROCEDURE)
                     .contains(difference.kind()))
+        .filteredOn(difference -> !isChangeToHomicideReview(difference))
+        .filteredOn(difference -> !(ends && difference.kind() == CaseDifference.Kind.GOES))
         .isEmpty();
+  }
+
+  /** Version 9 ends an MK Together review that met no threshold, unless it has gone further. */
+  private static boolean metNoThreshold(ReviewStatus review) {
+    return review
+            .step("threshold-dispute")
+            .flatMap(StepStatus::outcome)
+            .equals(Optional.of("neither"))
+        && Stream.of("national-panel-notice", "recommendation")
+            .flatMap(id -> review.step(id).stream())
+            .noneMatch(status -> status.state() == StepStatus.State.MET);
+  }
+
+  /** Version 9 gives MK Together's domestic homicide review five steps in place of one. */
+  private static boolean isChangeToHomicideReview(CaseDifference difference) {
+    return difference.review().equals("Rapid Review (domestic homicide)")
+        && Set.of(
+                "GOES Quality assured by the Home Office",
+                "COMES Home Office notified of the decision",
+                "COMES Review panel meeting",
+                "COMES Report sent to the Home Office",
+                "COMES Home Office's reply",
+                "COMES Report sent to the Domestic Abuse Commissioner")
+            .contains(difference.kind() + " " + difference.step());
   }
 
   private static void takeRetiredSteps(PlayedReview played, ReviewType type) {
