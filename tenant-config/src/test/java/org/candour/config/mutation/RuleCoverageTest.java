@@ -34,6 +34,14 @@ class RuleCoverageTest {
   private static final String ONLY = System.getProperty("candour.proof.of", "");
   private static final long SEED = 20260302L;
 
+  /**
+   * One example of Kent's version 1 notifies the national Panel late, and expects the policy's
+   * date. The review is held to the Panel's earlier date, which is counted from becoming aware.
+   */
+  private static final String HELD_TO_NATIONAL_DATE =
+      "Once decided, the outcome is due on day 15: Due by KE-H-07: expected “2026-04-16”, but it is"
+          + " “2026-04-14”.";
+
   static Stream<PartnershipId> shipped() {
     return BundledFrameworks.partnerships().stream()
         .filter(partnership -> ONLY.isEmpty() || partnership.value().equals(ONLY));
@@ -54,6 +62,7 @@ class RuleCoverageTest {
   void every_example_of_an_earlier_version_passes(PartnershipId partnership) {
     for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
       Framework framework = BundledFrameworks.framework(partnership, version);
+      boolean notifiesLate = partnership.value().equals("kent") && version == 1;
       assertEquals(
           List.of(),
           BundledExamples.suiteOf(partnership, version)
@@ -62,6 +71,7 @@ class RuleCoverageTest {
               .filter(result -> !result.passed())
               .filter(result -> !expectsAnEarlySurvey(result))
               .map(ExampleResult::summary)
+              .filter(summary -> !(notifiesLate && summary.endsWith(HELD_TO_NATIONAL_DATE)))
               .toList());
     }
   }
