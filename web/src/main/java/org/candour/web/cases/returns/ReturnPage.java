@@ -69,7 +69,9 @@ public record ReturnPage(
    * @param task the name of the task; empty if it is a return
    * @param subject the name and date of birth of the person that the request is about
    * @param people whom to search for, as far as the user may see; none if it is not a return
-   * @param readers who will be able to read the return; empty if the page of the request says so
+   * @param readers who will be able to read the return
+   * @param introduced whether the user comes from the page of the request, which need not be
+   *     repeated
    * @param due the deadlines and the period to cover, as text; lateness is stated but blocks
    *     nothing
    * @param message the business unit's covering message; empty if there is none
@@ -80,6 +82,7 @@ public record ReturnPage(
       String subject,
       List<PeopleConcerned.Person> people,
       List<String> readers,
+      boolean introduced,
       String agency,
       List<String> due,
       List<String> guidance,
@@ -206,9 +209,8 @@ public record ReturnPage(
         view.isReturn() ? "" : view.duty().taskName(),
         view.inCase().family().describeSubjects(),
         view.isReturn() ? PeopleConcerned.of(view.inCase()).everyone() : List.of(),
-        view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed()
-            ? List.of()
-            : view.readers(),
+        view.readers(),
+        view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed(),
         view.agencyName(),
         Stream.concat(
                 dueDates(view, now).stream(),
