@@ -69,6 +69,7 @@ class PanelMemberIT extends AbstractUserStory {
     susan.opens(susan.url());
     susan.followsTo("/packs/1");
     susan.waitsFor("Subject and papers");
+    susan.page().locator("main td a[href^='#part-']:has-text('Return')").first().click();
     susan.reads("What information does your agency hold?", "Invented words.");
     susan.expands("Your private note");
     susan.page().locator("textarea[name='note']:visible").first().fill("Ask who was on call.");

@@ -17,8 +17,15 @@ import org.candour.document.write.pdf.TableLayout.Cell;
 import org.candour.document.write.pdf.TableLayout.Column;
 import org.candour.domain.rule.Sentence;
 
-/** The agenda with each item's papers and their pages, which serves as a pack's contents. */
-record PackAgenda(PackParts papers, List<Place> places) {
+/**
+ * The agenda with each item's papers and their pages, which serves as a pack's contents.
+ *
+ * @param onScreen whether it is for the web page, which links each title and gives no pages
+ */
+record PackAgenda(PackParts papers, List<Place> places, boolean onScreen) {
+  PackAgenda(PackParts papers, List<Place> places) {
+    this(papers, places, false);
+  }
 
   /** One line of the contents, for a part and any that run on from it. */
   private record Entry(String title, String note, int part) {}
@@ -30,8 +37,7 @@ record PackAgenda(PackParts papers, List<Place> places) {
     if (meeting.isEmpty()) {
       entries(part -> true)
           .forEach(entry -> rows.add(TableLayout.Row.of(title(entry), page(entry))));
-      return Passage.Table.of(
-          "Contents", List.of(Column.left("Paper", 90), Column.right("Page", 10)), rows);
+      return table("Contents", List.of(Column.left("Paper", 90), Column.right("Page", 10)), rows);
     }
     Set<String> listed = new HashSet<>();
     for (PackMeeting.Item item : meeting.get().items()) {
@@ -45,13 +51,24 @@ record PackAgenda(PackParts papers, List<Place> places) {
       rows.add(item("", "Other papers", ""));
       others.forEach(entry -> rows.add(paper(entry)));
     }
-    return Passage.Table.of(
+    return table(
         "Agenda",
         List.of(
             Column.left("Item", 8),
             Column.left("Subject and papers", 82),
             Column.right("Page", 10)),
         rows);
+  }
+
+  /** The last column has the page numbers. */
+  private Passage.Table table(String name, List<Column> columns, List<TableLayout.Row> rows) {
+    int shown = onScreen ? columns.size() - 1 : columns.size();
+    return Passage.Table.of(
+        name,
+        columns.subList(0, shown),
+        rows.stream()
+            .map(row -> new TableLayout.Row(row.kind(), row.cells().subList(0, shown)))
+            .toList());
   }
 
   private static TableLayout.Row item(String number, String title, String note) {
@@ -63,8 +80,9 @@ record PackAgenda(PackParts papers, List<Place> places) {
     return TableLayout.Row.of(Cell.of(""), title(entry), page(entry));
   }
 
-  private static Cell title(Entry entry) {
-    return Cell.of(entry.title()).withNote(entry.note());
+  private Cell title(Entry entry) {
+    Cell title = Cell.of(entry.title()).withNote(entry.note());
+    return onScreen ? title.linkedTo(entry.part()) : title;
   }
 
   private Cell page(Entry entry) {
@@ -152,7 +170,11 @@ record PackAgenda(PackParts papers, List<Place> places) {
     return papers.content().replaces().getOrDefault(part(index).key(), "");
   }
 
-  private static String difference(Place place) {
+  /** On the web page, a file's own section says how the PDF differs from the file. */
+  private String difference(Place place) {
+    if (onScreen) {
+      return "";
+    }
     return place
         .unfit()
         .map(why -> "Not printed. " + why.displayText() + " Open it from the pack online.")

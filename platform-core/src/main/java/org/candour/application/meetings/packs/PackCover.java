@@ -15,6 +15,7 @@ import org.candour.domain.time.LondonTime;
  * @param title names the web page and the file
  * @param number the label that precedes each page number
  * @param heading the group that meets, or the kind of review
+ * @param onScreen the passages for the web page, which say nothing about printed pages
  */
 public record PackCover(
     String title,
@@ -22,13 +23,15 @@ public record PackCover(
     String number,
     String heading,
     String subtitle,
-    List<Passage> passages) {
+    List<Passage> passages,
+    List<Passage> onScreen) {
 
   /** The protective marking on all case papers. */
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   public PackCover {
     passages = List.copyOf(passages);
+    onScreen = List.copyOf(onScreen);
   }
 
   /** Returns the name of a pack, counting from 1. */
@@ -55,6 +58,7 @@ public record PackCover(
                     "Agenda and " + papers + " for " + meeting.weekday() + " " + meeting.day())
             .orElseGet(
                 () -> Sentence.capitalise(papers) + " for " + content.reviews().get(0).reference()),
+        List.of(),
         List.of());
   }
 
@@ -65,7 +69,19 @@ public record PackCover(
    */
   static PackCover of(
       PackParts papers, List<Place> places, PackRow pack, String by, boolean repaged) {
-    Optional<PackMeeting> meeting = papers.content().meeting();
+    PackCover titles = of(papers.content(), pack);
+    return new PackCover(
+        titles.title,
+        MARKING,
+        titles.number,
+        titles.heading,
+        titles.subtitle,
+        passages(new PackAgenda(papers, places), repaged, closing(pack, by, false)),
+        passages(new PackAgenda(papers, places, true), false, closing(pack, by, true)));
+  }
+
+  private static List<Passage> passages(PackAgenda contents, boolean repaged, String closing) {
+    Optional<PackMeeting> meeting = contents.papers().content().meeting();
     List<Passage> passages = new ArrayList<>();
     meeting.map(PackCover::panel).ifPresent(passages::add);
     if (repaged) {
@@ -74,17 +90,15 @@ public record PackCover(
               "This pack has been given new page numbers. ",
               "Its papers are the same, but an earlier copy has them on other pages."));
     }
-    Passage.Table agenda = new PackAgenda(papers, places).table();
+    Passage.Table agenda = contents.table();
     passages.add(new Passage.Heading(agenda.name()));
     passages.add(agenda);
     if (meeting.isPresent() && !meeting.get().invited().isEmpty()) {
       passages.add(new Passage.Heading("Invited"));
       passages.add(new Passage.Labelled(meeting.get().invited()));
     }
-    passages.add(new Passage.ClosingNote(new Passage.RunIn("", closing(pack, by))));
-    PackCover titles = of(papers.content(), pack);
-    return new PackCover(
-        titles.title, MARKING, titles.number, titles.heading, titles.subtitle, passages);
+    passages.add(new Passage.ClosingNote(new Passage.RunIn("", closing)));
+    return passages;
   }
 
   private static Passage panel(PackMeeting meeting) {
@@ -101,15 +115,19 @@ public record PackCover(
     return Passage.Panel.of(rows);
   }
 
-  private static String closing(PackRow pack, String by) {
+  private static String closing(PackRow pack, String by, boolean onScreen) {
     String late =
-        " Its papers were added or corrected after the last pack, and have their own page numbers.";
+        " Its papers were added or corrected after the last pack"
+            + (onScreen ? "." : ", and have their own page numbers.");
+    String printed =
+        " Papers that you do not have access to are left blank in your copy."
+            + " If you use a screen reader, read the pack online, where you can open the attachments.";
     return Sentence.capitalise(by)
         + " created this pack on "
         + LondonTime.format(LondonTime.dayOf(pack.made()))
         + "."
         + (pack.number() == 1 ? "" : late)
-        + " Do not forward it. Papers that you do not have access to are left blank in your copy."
-        + " If you use a screen reader, read the pack online, where you can open the attachments.";
+        + " Do not forward it."
+        + (onScreen ? "" : printed);
   }
 }

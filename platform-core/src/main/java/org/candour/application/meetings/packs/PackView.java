@@ -75,6 +75,7 @@ public record PackView(
    * @param shown whether the viewer may see it; if not, nothing else about it is given
    * @param partly whether some of it is withheld from the viewer
    * @param caseReference its case; empty for a part of the meeting itself
+   * @param onScreen its passages for the web page, on which a summary refers to no printed page
    * @param note the viewer's private note on it
    */
   public record Part(
@@ -87,10 +88,12 @@ public record PackView(
       String title,
       String from,
       List<Passage> passages,
+      List<Passage> onScreen,
       Optional<FileView> file,
       String note) {
     public Part {
       passages = List.copyOf(passages);
+      onScreen = List.copyOf(onScreen);
     }
 
     public boolean isAgenda() {

@@ -16,6 +16,7 @@ import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.write.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonNames;
 
 /** Builds a user's view of one pack. */
@@ -175,13 +176,17 @@ record PackViewBuilder(
                           part.kind() == PackedPart.Kind.AGENDA
                               ? List.of(new PackAgenda(papers, places).table())
                               : papers.passages(part, places)))
-              .map(part -> shown(place, part, notes))
+              .map(part -> shown(place, part, papers.passages(part, List.of()), notes))
               .orElseGet(() -> withheldPart(place)));
     }
     return parts;
   }
 
-  private Part shown(Place place, PackedPart part, Map<String, Map<String, String>> notes) {
+  private Part shown(
+      Place place,
+      PackedPart part,
+      List<Passage> onScreen,
+      Map<String, Map<String, String>> notes) {
     return new Part(
         part.key(),
         part.file().isEmpty() && place.pages() == 0
@@ -194,6 +199,7 @@ record PackViewBuilder(
         part.title(),
         part.from(),
         part.passages(),
+        onScreen,
         part.file(),
         part.caseId().isEmpty()
             ? ""
@@ -211,6 +217,7 @@ record PackViewBuilder(
         "",
         "",
         "",
+        List.of(),
         List.of(),
         Optional.empty(),
         "");

@@ -908,7 +908,7 @@ class MeetingAgendaTest {
     takeOff(at, at.caseItem);
     list(at, at.reference);
 
-    assertThat(sent(at).cover().toString())
+    assertThat(sent(at).cover().passages().toString())
         .containsOnlyOnce("Item 1. ")
         .doesNotContain("Item 1a", "Added after");
     assertThat(at.agenda("manager")).containsExactly("1 Case");

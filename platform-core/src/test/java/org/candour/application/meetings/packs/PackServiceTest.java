@@ -310,6 +310,20 @@ class PackServiceTest {
         .doesNotContain("A fall.");
     assertThat(ground.text("manager", 1, 2, 2))
         .contains("is asked to choose one", "(page " + page + ")");
+
+    assertThat(words(pack.cover().passages())).contains("read the pack online");
+    assertThat(
+            words(pack.cover().onScreen())
+                + words(ground.part("manager", "Case summary").onScreen()))
+        .contains("Do not forward it.", "Return from Northshire Police", "and 1 replied.")
+        .doesNotContainIgnoringCase("page")
+        .doesNotContain("online");
+    assertThat(pack.cover().onScreen().stream().filter(Passage.Table.class::isInstance))
+        .flatMap(table -> ((Passage.Table) table).layout().rows())
+        .flatMap(row -> row.cells())
+        .filteredOn(cell -> cell.text().equals("Attachment: Notes.pdf"))
+        .singleElement()
+        .satisfies(cell -> assertThat(cell.part()).hasValue(pack.parts().indexOf(notes)));
   }
 
   private static String words(List<Passage> passages) {

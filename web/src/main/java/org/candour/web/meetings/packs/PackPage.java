@@ -3,11 +3,7 @@ package org.candour.web.meetings.packs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackCover;
@@ -15,7 +11,6 @@ import org.candour.application.meetings.packs.PackFailure;
 import org.candour.application.meetings.packs.PackView;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
-import org.candour.document.write.pdf.Booklet.Place;
 import org.candour.document.write.pdf.Booklet.UnprintableReason;
 import org.candour.document.write.pdf.Passage;
 import org.candour.web.cases.access.DeclarationLinks;
@@ -25,7 +20,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.sections.PassageView;
 
 /**
- * View model of a pack for reading online, with the page numbers of its PDF.
+ * View model of a pack for reading online.
  *
  * @param marking the protective marking
  * @param address the URL of this pack
@@ -64,18 +59,11 @@ public record PackPage(
   }
 
   /**
-   * The passages that are on one page of the PDF.
-   *
-   * @param page the number of that page; empty if the section starts on it
-   */
-  public record Block(String page, List<PassageView> passages) {}
-
-  /**
    * One section of the pack.
    *
    * @param anchor the id of the first section about a case; otherwise empty
    * @param number its position in the pack, to which the agenda links
-   * @param pages its page range
+   * @param open whether it starts unfolded
    * @param href the download URL if it is an attached file; otherwise empty
    * @param unfit why an attached file is left out of the pack; empty if it is included
    * @param remarks how the printed pages of an attached file differ from it
@@ -88,7 +76,7 @@ public record PackPage(
       String anchor,
       String heading,
       String from,
-      String pages,
+      boolean open,
       boolean shown,
       boolean partly,
       String href,
@@ -97,22 +85,22 @@ public record PackPage(
       String replacedBy,
       boolean notable,
       String note,
-      List<Block> blocks) {}
+      List<PassageView> passages) {}
 
   /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
   static PackPage of(PackView view, PackPageLayout layout, boolean progress, boolean unsent) {
     boolean waits = view.file().filter(file -> file.state() == State.WAITS).isPresent();
     boolean progressOnly = !view.readable() || (progress && waits);
-    String number = view.cover().number();
     List<Section> sections = new ArrayList<>();
     Set<String> cases = new HashSet<>(Set.of(""));
     List<Part> parts = progressOnly ? List.of() : view.parts();
+    boolean alone = parts.stream().filter(PackPage::hasSection).count() == 1;
     for (int index = 0; index < parts.size(); index++) {
       Part part = parts.get(index);
       if (hasSection(part)) {
         String anchor = cases.add(part.caseReference()) ? anchor(part.caseReference()) : "";
         String replacedBy = view.changes().replacedBy().getOrDefault(part.key(), "");
-        sections.add(section(index + 1, part, anchor, number, replacedBy, layout));
+        sections.add(section(index + 1, part, anchor, alone, replacedBy, layout));
       }
     }
     return new PackPage(
@@ -129,7 +117,7 @@ public record PackPage(
         DeclarationLinks.forCases(
             view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
         view.changes().takenOff(),
-        PassageView.of(view.cover().passages()),
+        PassageView.of(view.cover().onScreen()),
         sections);
   }
 
@@ -174,14 +162,14 @@ public record PackPage(
   }
 
   private static Section section(
-      int at, Part part, String anchor, String number, String replacedBy, PackPageLayout layout) {
+      int at, Part part, String anchor, boolean alone, String replacedBy, PackPageLayout layout) {
     return new Section(
         at,
         part.key(),
         anchor,
         part.shown() ? part.title() : "Paper not available",
         part.from(),
-        pages(part.place(), number),
+        alone || part.isSummary() || !part.note().isEmpty(),
         part.shown(),
         part.partly(),
         part.file().map(file -> href(part, file, layout)).orElse(""),
@@ -190,7 +178,7 @@ public record PackPage(
         replacedBy,
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
-        blocks(part, number));
+        PassageView.of(part.onScreen().stream().map(PackPage::withoutHeading).toList()));
   }
 
   /** Returns the download URL of the original file in its case or meeting. */
@@ -203,51 +191,8 @@ public record PackPage(
     return base + Urls.of("files", file.id());
   }
 
-  private static String pages(Place place, String number) {
-    if (place.pages() == 0) {
-      return "";
-    }
-    int last = place.first() + place.pages() - 1;
-    return last == place.first()
-        ? number + " " + place.first()
-        : number.replaceFirst("age$", "ages") + " " + place.first() + " to " + last;
-  }
-
-  /** Divides a part where its pages start. Answers may have been erased since they were counted. */
-  private static List<Block> blocks(Part part, String number) {
-    List<Integer> marks = part.place().marks();
-    IntUnaryOperator pageAt =
-        at -> marks.isEmpty() ? part.place().first() : marks.get(Math.min(at, marks.size() - 1));
-    Map<Integer, List<Passage>> byPage = new TreeMap<>();
-    int at = 0;
-    for (Passage passage : part.passages()) {
-      int from = 0;
-      do {
-        int page = pageAt.applyAsInt(at + from);
-        int to = from + 1;
-        while (to < passage.anchorCount() && pageAt.applyAsInt(at + to) == page) {
-          to++;
-        }
-        byPage.computeIfAbsent(page, key -> new ArrayList<>()).add(piece(passage, from, to));
-        from = to;
-      } while (from < passage.anchorCount());
-      at += passage.anchorCount();
-    }
-    return byPage.entrySet().stream()
-        .map(
-            page ->
-                new Block(
-                    page.getKey() > part.place().first() ? number + " " + page.getKey() : "",
-                    PassageView.of(page.getValue())))
-        .toList();
-  }
-
-  /** Returns some of a table's rows, or all of another passage. The section has the heading. */
-  private static Passage piece(Passage passage, int from, int to) {
-    if (passage instanceof Passage.Table table && to - from < table.rows().size()) {
-      return Passage.Table.of(
-          table.name(), table.columns(), IntStream.range(from, to).mapToObj(table::row).toList());
-    }
+  /** The section has the heading. */
+  private static Passage withoutHeading(Passage passage) {
     return passage instanceof Passage.Labelled labelled
         ? new Passage.Labelled(labelled.rows())
         : passage;

@@ -23,7 +23,9 @@ import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Remark;
 import org.candour.document.write.pdf.TableLayout;
 import org.candour.web.CasePageFixture;
+import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
+import org.jsoup.Jsoup;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -46,16 +48,13 @@ class PackPageTest {
             "Page",
             "Panel",
             "",
+            List.of(new Passage.Words("Read the pack on paper.")),
             List.of(
                 new Passage.Words("Robin <u>"),
                 Passage.Table.of(
                     "Agenda",
-                    List.of(
-                        TableLayout.Column.left("Paper", 90), TableLayout.Column.right("Page", 10)),
-                    List.of(
-                        TableLayout.Row.of(
-                            TableLayout.Cell.of("Returns"),
-                            TableLayout.Cell.of("3").linkedTo(0))))));
+                    List.of(TableLayout.Column.left("Paper", 100)),
+                    List.of(TableLayout.Row.of(TableLayout.Cell.of("Returns").linkedTo(0))))));
     PackView view =
         new PackView(
             CASE.caller(),
@@ -86,6 +85,7 @@ class PackPageTest {
         "",
         shown ? "Police" : "",
         "",
+        List.of(new Passage.Words("See page 9.")),
         List.of(passages),
         Optional.empty(),
         shown ? "Ask <i> why." : "");
@@ -124,7 +124,7 @@ class PackPageTest {
   }
 
   @Test
-  void shows_the_pdf_page_numbers_where_each_page_begins() {
+  void shows_each_paper_whole_and_without_page_numbers() {
     Passage.Table table =
         new Passage.Table(
             "By day", List.of("Day", "What"), List.of(List.of("1", "a"), List.of("2", "b")));
@@ -139,15 +139,31 @@ class PackPageTest {
                 new Passage.Answer("Since?", "March"),
                 table),
             part(new Place(6, 2, List.of(), Optional.empty()), false));
-    assertTrue(page.contains("Pages 3 to 5"), page);
-    assertTrue(page.contains("\">Page 4</p>"), page);
-    assertThat(page).containsSubsequence(">a</td>", ">Page 5</p>", ">b</td>");
-    assertFalse(page.contains(">Page 3<"), "the part says it");
+    assertThat(Jsoup.parse(page).select("main").text())
+        .doesNotContainPattern("[Pp]ages? \\d")
+        .doesNotContain("on paper");
+    assertThat(Jsoup.parse(page).select("#part-1 table"))
+        .singleElement()
+        .satisfies(
+            whole -> assertThat(whole.select("td").eachText()).containsExactly("1", "a", "2", "b"));
     assertTrue(page.contains("Paper not available"), page);
     assertTrue(page.contains("Download the PDF, 7 pages"), page);
     assertTrue(page.contains("See Late papers 1"), page);
     assertTrue(page.contains("Ask &lt;i&gt; why."), page);
     assertFalse(page.contains("<b>"), page);
+  }
+
+  @Test
+  void folds_each_paper_except_a_summary_and_a_paper_with_a_note() {
+    Part noted = part(new Place(3, 1, List.of(), Optional.empty()), true);
+    Part plain = RecordCopy.with(noted, "note", "");
+    Part summary = RecordCopy.with(plain, "key", "c1/summary/review-1");
+
+    assertThat(Jsoup.parse(page(5, Optional.empty(), summary, plain, noted)).select("li > details"))
+        .extracting(paper -> paper.hasAttr("open"))
+        .containsExactly(true, false, true);
+    assertThat(Jsoup.parse(page(3, Optional.empty(), plain)).select("details[open] > #part-1"))
+        .hasSize(1);
   }
 
   @Test
