@@ -23,6 +23,14 @@ public record FormattedEntry(
     List<String> later,
     List<EntryFlag> flags) {
 
+  /** Opens the sentence that identifies the exact text of a policy. */
+  static final String TEXT_HASH = "SHA-256 of its text: ";
+
+  /** Returns the sentences that give a hash, which only an auditor needs. */
+  public List<String> hashes() {
+    return sentences.stream().filter(sentence -> sentence.startsWith(TEXT_HASH)).toList();
+  }
+
   /** Formats the event time. */
   public String when() {
     return when(entry);

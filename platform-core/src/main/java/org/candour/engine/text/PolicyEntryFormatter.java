@@ -70,6 +70,6 @@ final class PolicyEntryFormatter {
 
   /** States the hash that identifies the exact text. */
   private static String hashSentence(String sha256) {
-    return "SHA-256 of its text: " + sha256 + ".";
+    return FormattedEntry.TEXT_HASH + sha256 + ".";
   }
 }

@@ -7,6 +7,7 @@ import org.candour.application.common.lists.ListRows.MeetingRow;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.meetings.bodies.BodyPage;
@@ -25,11 +26,15 @@ public record MeetingListPage(String bookUrl, List<Row> ahead, List<Row> past, L
     Comparator<MeetingRow> soonest = Comparator.comparing(m -> m.startsAt().start());
     return new MeetingListPage(
         canBook ? base + "/call" : "",
-        all.stream().filter(m -> !past(m, now)).sorted(soonest).map(m -> row(m, base)).toList(),
+        all.stream()
+            .filter(m -> !past(m, now))
+            .sorted(soonest)
+            .map(m -> row(m, base, now))
+            .toList(),
         all.stream()
             .filter(m -> past(m, now))
             .sorted(soonest.reversed())
-            .map(m -> row(m, base))
+            .map(m -> row(m, base, now))
             .toList(),
         caller.framework().bodies().values().stream()
             .map(constitution -> constitution.body())
@@ -42,10 +47,12 @@ public record MeetingListPage(String bookUrl, List<Row> ahead, List<Row> past, L
     return !now.isBefore(LondonTime.endOf(meeting.startsAt().day()));
   }
 
-  private static Row row(MeetingRow m, String base) {
+  private static Row row(MeetingRow m, String base, Instant now) {
     return new Row(
         m.bodyName(),
-        m.startsAt().displayText(m.closed()),
+        CaseDates.brief(m.startsAt().day(), LondonTime.dayOf(now))
+            + (m.startsAt().dayOnly() ? "" : " at " + LondonTime.formatTime(m.startsAt().start()))
+            + m.closed().map(why -> ", not a working day: " + why).orElse(""),
         base + Urls.of(m.body(), m.meeting()),
         m.items() == 0 ? "" : Plural.count(m.items(), "item"));
   }

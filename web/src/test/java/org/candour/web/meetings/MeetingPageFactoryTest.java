@@ -70,6 +70,29 @@ class MeetingPageFactoryTest {
   }
 
   @Test
+  void put_the_decision_first_once_the_attendance_is_saved() {
+    CasePageFixture scenes = CasePageFixture.rapidReview();
+    MeetingView view = scenes.meeting(scenes.advance().decidedByBodies().get(0));
+
+    for (boolean saved : List.of(true, false)) {
+      MeetingView shown =
+          RecordCopy.with(
+              view,
+              "status",
+              saved ? view.status() : RecordCopy.with(view.status(), "present", List.of()));
+      Element form =
+          Jsoup.parse(MeetingPages.html(scenes, shown, CasePageFixture.NOW, FormData.empty()))
+              .expectFirst("form[action$=/items/i1]");
+
+      assertThat(form.select("#item, #attendance").eachAttr("id"))
+          .isEqualTo(saved ? List.of("item", "attendance") : List.of("attendance", "item"));
+      assertThat(form.expectFirst("button:not([form])").val()).as("Enter").isEqualTo("attendance");
+      assertThat(form.select(".cd-attendance thead").text().contains("Interests"))
+          .isEqualTo(!form.select(".cd-attendance td:eq(3)").text().isEmpty());
+    }
+  }
+
+  @Test
   void offer_to_move_an_item_until_the_meeting_is_under_way() {
     CasePageFixture scenes = CasePageFixture.rapidReview();
     MeetingView view =
