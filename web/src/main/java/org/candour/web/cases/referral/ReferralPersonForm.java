@@ -82,7 +82,7 @@ record ReferralPersonForm(ReferralForm form, int number) {
     return number == 0 ? ReferralFamilyForm.SUBJECT : ReferralFamilyForm.prefix(number);
   }
 
-  private String factPrefix() {
+  String factPrefix() {
     return number == 0 ? FormAnswers.FACT : ReferralSubjectsForm.prefix(number);
   }
 

@@ -1,15 +1,22 @@
 package org.candour.web.cases.referral;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.domain.criteria.Criterion;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.engine.family.FamilyFields;
 import org.candour.web.cases.referral.ReferralStep.Kind;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.form.DateWarnings;
 import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
 import org.candour.web.common.form.Question;
 
 /**
@@ -62,9 +69,19 @@ public record ReferralSectionPage(
    *
    * @param newEntry the page that adds to a list; empty if none can be added
    * @param deaths the answers that say that the person died
+   * @param followUps the questions that are asked only after one of its answers, by that answer
    */
   public record Input(
-      Question question, String widget, List<Line> entries, String newEntry, List<String> deaths) {}
+      Question question,
+      String widget,
+      List<Line> entries,
+      String newEntry,
+      List<String> deaths,
+      Map<String, List<Question>> followUps) {
+    public List<Question> after(String answer) {
+      return followUps.getOrDefault(answer, List.of());
+    }
+  }
 
   static ReferralSectionPage of(
       ReferralFrame frame,
@@ -87,9 +104,7 @@ public record ReferralSectionPage(
         folded(outline, step),
         item(outline, step),
         new ReferralEdits(outline).canRemove(step),
-        outline.controls(step).stream()
-            .map(control -> input(outline, step, control, errors))
-            .toList(),
+        inputs(outline, step, errors),
         full ? "" : add(step),
         full,
         dates.errors().stream().anyMatch(errors::contains) ? dates.asked() : "",
@@ -148,6 +163,48 @@ public record ReferralSectionPage(
     return new Line(person.name(), "Other details", button, step.slug());
   }
 
+  /** Puts a question that depends on one answer on this page below that answer. */
+  private static List<Input> inputs(
+      ReferralOutline outline, ReferralStep step, List<FieldError> errors) {
+    Map<String, Input> inputs = new LinkedHashMap<>();
+    outline
+        .controls(step)
+        .forEach(control -> inputs.put(control.name(), input(outline, step, control, errors)));
+    // With several subjects, an answer about another person could make the question apply.
+    List<PathwayQuestion> own =
+        outline.subjects().size() > 1 ? List.of() : outline.form().ownQuestions();
+    for (PathwayQuestion asked : own) {
+      String name = FormAnswers.ANSWER + asked.field().id();
+      Input followUp = inputs.get(name);
+      if (followUp != null
+          && followUp.widget().isEmpty()
+          && asked.onlyWhen().orElse(null) instanceof Criterion.FactIs condition
+          && condition.oneOf().size() == 1) {
+        String answer = condition.oneOf().iterator().next();
+        Input first = inputs.get(outline.person(0).factPrefix() + condition.fact());
+        if (first != null && canReveal(first, answer, followUp.question())) {
+          first
+              .followUps()
+              .computeIfAbsent(answer, none -> new ArrayList<>())
+              .add(followUp.question());
+          inputs.remove(name);
+        }
+      }
+    }
+    return List.copyOf(inputs.values());
+  }
+
+  /** A question with an error is never put below an answer that would hide it. */
+  private static boolean canReveal(Input first, String answer, Question followUp) {
+    return first.widget().isEmpty()
+        && first.question().kind().equals("radios")
+        && first.question().options().stream()
+            .anyMatch(
+                option ->
+                    option.value().equals(answer)
+                        && (option.picked() || followUp.error().isEmpty()));
+  }
+
   private static Input input(
       ReferralOutline outline,
       ReferralStep step,
@@ -166,7 +223,8 @@ public record ReferralSectionPage(
               .filter(entry -> step.kind() != Kind.FAMILY)
               .map(ReferralStep::slug)
               .orElse(""),
-          List.of());
+          List.of(),
+          Map.of());
     }
     List<String> deaths = deaths(control);
     String widget =
@@ -184,7 +242,7 @@ public record ReferralSectionPage(
                   : "if-died";
           default -> question.options().size() > MOST_RADIOS ? "select" : "";
         };
-    return new Input(question, widget, List.of(), "", deaths);
+    return new Input(question, widget, List.of(), "", deaths, new HashMap<>());
   }
 
   /** Whether there is only one option, and it is selected. */

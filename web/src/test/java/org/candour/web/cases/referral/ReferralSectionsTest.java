@@ -36,6 +36,7 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormPage;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +104,29 @@ class ReferralSectionsTest {
                 layout,
                 ReferralSectionPage.of(FRAME, outline, step(slug), false, errors));
     return TestPageRenderer.html(FormFlow.of(form -> page).reject(outline.data(), errors));
+  }
+
+  @Test
+  void asks_a_question_that_depends_on_an_answer_below_that_answer() {
+    ReferralOutline outline = blank(fixture("domestic-homicide-rapid-review"));
+    Document page = Jsoup.parse(html(outline, "happened"));
+
+    assertThat(
+            page.select(".cd-reveals:has([value=police-notice]) .cd-reveals__what [name]")
+                .eachAttr("name"))
+        .containsOnly("answer-written-notice");
+    assertThat(
+            page.select(".cd-reveals:has([value=referral]) .cd-reveals__what [name]")
+                .eachAttr("name"))
+        .containsOnly("answer-already-notified", "answer-lessons", "answer-lessons-unknown");
+    assertThat(page.expectFirst("[name=answer-present-safety]").closest(".cd-reveals")).isNull();
+    assertThat(page.select("[id]").eachAttr("id")).doesNotHaveDuplicates();
+    ReferralOutline answered = save(outline, "happened", "fact-dhr-route", "referral");
+    assertThat(
+            Jsoup.parse(html(answered, "happened"))
+                .select("[name=fact-dhr-route][checked]")
+                .eachAttr("value"))
+        .containsExactly("referral");
   }
 
   @Test
