@@ -66,7 +66,11 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     CaseSubject subject = CaseSubject.of(facts);
     List<Detail> details = new ArrayList<>();
     add(details, "Also known as", subject.names().stream().skip(1), ", ");
-    add(details, "Date of birth", subject.born().map(born -> born + age(view)).stream(), "");
+    add(
+        details,
+        "Date of birth",
+        subject.born().map(born -> briefBirth(view, born) + age(view)).stream(),
+        "");
     SubjectView only = SubjectView.all(view).get(0);
     if (only.member().isUnborn()) {
       details.add(
@@ -126,6 +130,17 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
     } else if (!view.isLimited()) {
       add(details, "Lead officer", lead.stream(), "");
     }
+  }
+
+  /** The case has the date as text, which is shortened if it is the subject's own date. */
+  private static String briefBirth(CaseView view, String born) {
+    return view.family()
+        .subjects()
+        .get(0)
+        .born()
+        .filter(date -> date.displayText().equals(born))
+        .map(CaseIdentity::brief)
+        .orElse(born);
   }
 
   /** Returns a full or partial date in its short form. */

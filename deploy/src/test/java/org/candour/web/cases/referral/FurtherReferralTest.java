@@ -532,7 +532,7 @@ reviews:
   void gives_no_present_age_to_a_reader_who_may_not_know_of_a_death() {
     assertThat(CaseHeader.of(view("mo"), "").identity().toString()).contains("2019 (age 6)");
     assertThat(CaseHeader.of(view("dee"), "").identity().toString())
-        .contains("10 June 2019")
+        .contains("10 Jun 2019")
         .doesNotContain("(age");
   }
 

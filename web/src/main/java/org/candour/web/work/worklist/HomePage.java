@@ -1,14 +1,11 @@
 package org.candour.web.work.worklist;
 
-import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.work.home.HomeToday;
 import org.candour.application.work.worklist.TaskCounts;
-import org.candour.domain.time.LondonTime;
-import org.candour.web.cases.CaseDates;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
@@ -26,7 +23,6 @@ import org.candour.web.common.Urls;
 public record HomePage(
     PrimaryRole role,
     String base,
-    String date,
     HomeSummary summary,
     List<FirstStep> firstSteps,
     List<ReviewTable> reviews,
@@ -66,11 +62,9 @@ public record HomePage(
   static HomePage of(HomeToday view, List<TaskCounts> elsewhere) {
     Caller caller = view.caller();
     String base = Urls.inPartnership(caller);
-    LocalDate today = LondonTime.dayOf(view.now());
     return new HomePage(
         caller.role(),
         base,
-        CaseDates.full(today, today),
         HomeSummary.of(view),
         view.newcomer() ? firstSteps(caller, base) : List.of(),
         view.late().isPresent() ? List.of(ReviewTable.of(view)) : List.of(),
