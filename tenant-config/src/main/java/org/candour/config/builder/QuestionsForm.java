@@ -183,9 +183,8 @@ final class QuestionsForm extends BuilderForm {
         inputs.add(FormField.text(row.field("name"), "Question"));
         inputs.add(FormField.select(row.field("type"), "Type of answer", types()));
         inputs.add(
-            FormField.select(row.field("means"), "What kind of information is this?", meanings(row))
-                .withHint(
-                    "Needed for text, a name or a date. Anything that can identify someone, such as a relative or an informant, is looked for before anything is published."));
+            FormField.select(
+                row.field("means"), "What kind of information is this?", meanings(row)));
         inputs.add(FormField.text(row.field("hint"), "Hint (optional)"));
         inputs.add(
             FormField.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
@@ -201,7 +200,14 @@ final class QuestionsForm extends BuilderForm {
               row.id(),
               form.get("asks").has(row.id()) ? path + ".asks." + row.id() : ""));
     }
-    groups.add(new InputGroup("questions", "Questions", "", rows, "Add more questions", List.of()));
+    groups.add(
+        new InputGroup(
+            "questions",
+            "Questions",
+            "If the answer is text, a name or a date, say what kind of information it is. Before anything is published, Candour looks for answers that can identify someone, such as a relative or an informant.",
+            rows,
+            "Add more questions",
+            List.of()));
     groups.add(new SourceInputs(policy).group(""));
     return groups;
   }
