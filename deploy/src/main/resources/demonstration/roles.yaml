@@ -17,7 +17,7 @@
   person: imran-qureshi
   picture: comparison
   opens: /scrutiny
-  waiting: "compares his 4 partnerships. Select “Audit these cases: No further action” to start a joint audit."
+  waiting: "compares his 4 partnerships. Select “Audit these cases: No further action” to start a joint audit. For MK Together, select “Scrutiny exercise” as the type of audit."
 - role: School safeguarding lead
   partnership: kent
   person: joanna-reeve

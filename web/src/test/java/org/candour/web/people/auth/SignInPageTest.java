@@ -46,6 +46,9 @@ class SignInPageTest {
             "href=\"/public/south/refer\"",
             "Information request",
             "Show all 3 demo users");
+    assertThat(Jsoup.parse(html).select("section.cd-card"))
+        .hasSize(2)
+        .allSatisfy(card -> assertThat(card.select(".cd-role__picture svg")).hasSize(1));
     assertTrue(html.contains("Ann O&#39;Neill"), html);
   }
 
