@@ -66,6 +66,7 @@ class ExceptionPagesTest {
 
     assertThat(overview(unit))
         .contains(link, "First time limit", "late or never sent", "What counts as an exception")
+        .contains("id=\"late\">Overview</h1>")
         .doesNotContain("Not yet done");
     assertThat(overview(user("mk-together", "dev-sandhu")))
         .as("for a member, who cannot open the Exceptions page")

@@ -94,7 +94,8 @@ class JointAuditPagesTest {
                         .compare(IMRAN, JointAuditFixture.ALL)
                         .orElseThrow())))
         .containsPattern("figure=" + NO_ACTION + "\">Audit these cases: No further action")
-        .doesNotContain("figure=late");
+        .containsOnlyOnce("Audit these cases")
+        .doesNotContain("figure=late", "See those of");
     String offered = html(choice(IMRAN, NO_ACTION).choose());
     assertThat(offered)
         .containsPattern(inOrder("Aldermere", "100%", "5 of 5", "Brackwell", "cannot be blind"))
@@ -119,6 +120,7 @@ class JointAuditPagesTest {
                 ScrutinyAuditListPage.of(
                     demo.casework.scrutinyWorkspaces().workspaces(IMRAN), demo.clock.today())))
         .containsOnlyOnce("In progress in 3 partnerships")
+        .doesNotContain("govuk-tag--grey", "govuk-button--secondary")
         .contains(
             "href=\"/scrutiny/joint/" + chosen.text("id") + "\">Audit of “No further action”");
   }

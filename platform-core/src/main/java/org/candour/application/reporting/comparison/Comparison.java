@@ -3,8 +3,11 @@ package org.candour.application.reporting.comparison;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,6 +65,20 @@ public record Comparison(
   public List<Chart> charts() {
     ComparisonCharts charts = new ComparisonCharts(this);
     return List.of(charts.outcomes(), charts.decisions(), charts.reports(), charts.actions());
+  }
+
+  /**
+   * Returns the outcome that the first chart's headline is about, or else the outcome that was
+   * chosen most often. It is empty if no decision is shown.
+   */
+  public Optional<String> leadingOutcome() {
+    List<PartnershipFigures> shown = compared().stream().filter(each -> !each.blind()).toList();
+    Map<String, Long> chosen = new TreeMap<>();
+    shown.forEach(
+        each -> each.outcomes().forEach((outcome, n) -> chosen.merge(outcome, n, Long::sum)));
+    return OutcomeContrast.greatest(shown)
+        .map(OutcomeContrast::outcome)
+        .or(() -> chosen.keySet().stream().max(Comparator.comparing(chosen::get)));
   }
 
   /** Returns the table of each kind of exception, as a share of each partnership's reviews. */

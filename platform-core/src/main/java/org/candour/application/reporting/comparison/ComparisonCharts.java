@@ -23,8 +23,9 @@ import org.candour.domain.rule.Sentence;
 /** Draws a comparison. Each headline is a fixed sentence, filled from the figures. */
 record ComparisonCharts(Comparison comparison) {
 
+  /** Neighbours differ in lightness as well as in hue. */
   private static final List<Tone> TONES =
-      List.of(Tone.NAVY, Tone.SKY, Tone.BLUE, Tone.MIST, Tone.GREY, Tone.REST);
+      List.of(Tone.NAVY, Tone.AMBER, Tone.PLUM, Tone.TEAL, Tone.REST, Tone.GREY, Tone.SKY);
 
   /** A column of a chart's table. */
   private record Column(String heading, Function<PartnershipFigures, String> cell) {
@@ -276,7 +277,7 @@ record ComparisonCharts(Comparison comparison) {
                                 tied.get(0).count(Measure.ACTIONS_OVERDUE), "overdue action"))
                 .orElse("No actions were overdue")
             + comparison.atEnd(),
-        Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.GREY, Tone.NAVY), "action")),
+        Optional.of(shares(measures, List.of(Tone.RED, Tone.SKY, Tone.AMBER, Tone.NAVY), "action")),
         Stream.concat(measures.stream(), Stream.of(Measure.ACTIONS_LATE)).map(Column::of).toList(),
         "");
   }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 final class BarLayout {
 
   private static final int ROW_HEIGHT = 42;
+  private static final int LABEL_GAP = 8;
   private static final int BAR_HEIGHT = 28;
   private static final double RIGHT_EDGE = 98;
 
@@ -17,11 +18,11 @@ final class BarLayout {
     List<StackedBars.Bar> bars = plot.bars();
     double left =
         canvas.labelWidth(bars.stream().flatMap(bar -> Stream.of(bar.label(), bar.detail())), 36);
-    int top = 8;
-    int bottom = ROW_HEIGHT * bars.size();
-    for (int row = 0; row < bars.size(); row++) {
-      StackedBars.Bar bar = bars.get(row);
-      int y = top + row * ROW_HEIGHT;
+    int bottom = 0;
+    for (StackedBars.Bar bar : bars) {
+      int height = rowHeight(canvas, left, bar.label(), bar.detail());
+      int y = bottom + (height - BAR_HEIGHT) / 2;
+      bottom += height;
       canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
       paint(
           bar,
@@ -59,6 +60,10 @@ final class BarLayout {
     }
   }
 
+  private static int rowHeight(Canvas canvas, double width, String label, String detail) {
+    return Math.max(ROW_HEIGHT, canvas.labelHeight(width, label, detail) + LABEL_GAP);
+  }
+
   private static double length(StackedBars.Bar bar) {
     return bar.parts().stream().mapToDouble(StackedBars.Part::value).sum();
   }
@@ -78,20 +83,23 @@ final class BarLayout {
     int y = 26;
     for (BarGrid.Line line : plot.lines()) {
       canvas.add(new Mark.Stroke(0, y, 100, y));
-      canvas.rowLabel(y + ROW_HEIGHT / 2, left, line.label(), "", line.highlighted());
+      int height = rowHeight(canvas, left, line.label(), "");
+      int middle = y + height / 2;
+      canvas.rowLabel(middle, left, line.label(), "", line.highlighted());
       for (int column = 0; column < line.values().size(); column++) {
         OptionalLong value = line.values().get(column);
         double x = left + column * columnWidth;
         if (value.orElse(0) > 0) {
           double width = value.getAsLong() * unit;
           canvas.add(
-              new Mark.Box(x, y + 10, width, 22, line.highlighted() ? Tone.NAVY : Tone.SKY, false));
+              new Mark.Box(
+                  x, middle - 11, width, 22, line.highlighted() ? Tone.NAVY : Tone.SKY, false));
           x += width + 1;
         }
         String text = value.isPresent() ? String.valueOf(value.getAsLong()) : Chart.WITHHELD_MARK;
-        canvas.text(x, y + 26, text, Tone.INK, line.highlighted());
+        canvas.text(x, middle + 5, text, Tone.INK, line.highlighted());
       }
-      y += ROW_HEIGHT;
+      y += height;
     }
     canvas.setHeight(y);
   }

@@ -9,6 +9,9 @@ final class Canvas {
 
   static final int LINE_HEIGHT = 17;
 
+  /** The distance from the top of a line to the baseline of its text. */
+  private static final int ASCENT = 13;
+
   /** The width of an average character, as a percentage of a chart 480 pixels wide. */
   private static final double CHARACTER_WIDTH = 1.5;
 
@@ -44,20 +47,21 @@ final class Canvas {
     add(new Mark.Text(x, y, text, tone, bold, true));
   }
 
-  /** Labels a row on up to two lines. The table has any text that is cut. */
+  /** Returns the height of a row's label and detail, once they are wrapped to this width. */
+  int labelHeight(double width, String label, String detail) {
+    return LINE_HEIGHT * (wrap(label, width).size() + wrap(detail, width).size());
+  }
+
+  /** Labels a row on as many lines as the text needs. A label above a detail is always bold. */
   void rowLabel(int middle, double width, String label, String detail, boolean bold) {
-    int room = (int) (width / characterWidth());
-    if (!detail.isEmpty()) {
-      text(0, middle - 3, shorten(label, room), Tone.INK, true);
-      text(0, middle + 14, shorten(detail, room), Tone.GREY, false);
-      return;
+    int y = middle - labelHeight(width, label, detail) / 2 + ASCENT;
+    for (String line : wrap(label, width)) {
+      text(0, y, line, Tone.INK, bold || !detail.isEmpty());
+      y += LINE_HEIGHT;
     }
-    int space = label.length() <= room ? -1 : label.lastIndexOf(' ', room);
-    if (space < 0) {
-      text(0, middle + 5, shorten(label, room), Tone.INK, bold);
-    } else {
-      text(0, middle - 3, label.substring(0, space), Tone.INK, bold);
-      text(0, middle + 13, shorten(label.substring(space + 1), room), Tone.INK, bold);
+    for (String line : wrap(detail, width)) {
+      text(0, y, line, Tone.GREY, false);
+      y += LINE_HEIGHT;
     }
   }
 
@@ -74,10 +78,22 @@ final class Canvas {
     return text.length() * characterWidth();
   }
 
-  private static String shorten(String text, int room) {
-    return text.codePointCount(0, text.length()) <= room
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, Math.max(1, room - 1))).strip() + "…";
+  /** Breaks lines between words, and within a word only if it is longer than a line. */
+  private List<String> wrap(String text, double width) {
+    int room = Math.max(1, (int) (width / characterWidth()));
+    List<String> lines = new ArrayList<>();
+    String rest = text.strip();
+    while (rest.codePointCount(0, rest.length()) > room) {
+      int limit = rest.offsetByCodePoints(0, room);
+      int space = rest.lastIndexOf(' ', limit);
+      int end = space > 0 ? space : limit;
+      lines.add(rest.substring(0, end));
+      rest = rest.substring(end).strip();
+    }
+    if (!rest.isEmpty()) {
+      lines.add(rest);
+    }
+    return lines;
   }
 
   List<Mark> marks() {

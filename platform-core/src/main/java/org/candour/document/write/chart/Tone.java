@@ -5,9 +5,10 @@ import java.util.Locale;
 /** A colour of the chart palette. Pages use its CSS class and pictures its RGB value. */
 public enum Tone {
   NAVY("#0f385c", true),
-  BLUE("#1d70b8", true),
   SKY("#8eb8dc", false),
-  MIST("#d2e2f1", false),
+  TEAL("#28a197", false),
+  PLUM("#801650", true),
+  AMBER("#c77700", false),
   RED("#b4260f", true),
   GREY("#484949", true),
   REST("#e3e5e6", false),

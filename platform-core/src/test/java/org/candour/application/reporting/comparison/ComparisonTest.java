@@ -192,6 +192,19 @@ class ComparisonTest {
   }
 
   @Test
+  void lead_with_the_outcome_of_the_headline_or_else_the_commonest() {
+    PartnershipFigures usual = deciding(1, 9);
+
+    assertThat(comparing(usual, deciding(5, 5), usual).leadingOutcome()).contains("none");
+    assertThat(comparing(usual, usual).leadingOutcome()).contains("review");
+    assertThat(comparing(deciding(0, 0)).leadingOutcome()).isEmpty();
+  }
+
+  private static Comparison comparing(PartnershipFigures... partnerships) {
+    return new Comparison(Comparison.ALL_TYPES, List.of(), STANDARD, TODAY, List.of(partnerships));
+  }
+
+  @Test
   void head_the_outcomes_with_one_that_nobody_else_uses_only_if_no_other_differs() {
     PartnershipFigures ownOutcome =
         figures(

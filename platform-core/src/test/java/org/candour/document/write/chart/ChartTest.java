@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.candour.document.write.pdf.Passage;
 import org.junit.jupiter.api.Test;
 
 class ChartTest {
+  private static final Pattern LABEL_LINE =
+      Pattern.compile("<text x=\"0.00%\" y=\"(\\d+)\"[^>]*>([^<]*)<");
 
   private static Chart chart(Plot plot) {
     return new Chart(
@@ -49,6 +54,31 @@ class ChartTest {
     assertThat(chart.toPassages())
         .hasExactlyElementsOfTypes(Passage.Words.class, Passage.Picture.class);
     assertThat(chart.toSvg().orElseThrow()).containsOnlyOnce("<rect").contains(">*<");
+  }
+
+  @Test
+  void a_long_label_takes_more_lines_and_loses_no_letter() {
+    String label = "Northamptonshire-and-Peterborough Integrated Care Board";
+    String detail = "Safeguarding Adult Review, 2 still overdue";
+    List<StackedBars.Part> parts = List.of(new StackedBars.Part(0, 1, ""));
+    BarGrid.Line line = new BarGrid.Line(label + detail, List.of(OptionalLong.empty()), false);
+    Chart stacked =
+        counts(
+            new StackedBars.Bar(label, detail, parts), new StackedBars.Bar(label, detail, parts));
+
+    for (Chart chart : List.of(stacked, chart(new BarGrid(List.of("2026"), List.of(line, line))))) {
+      String html = chart.toHtml().orElseThrow();
+      for (String svg : html.substring(html.indexOf("<svg")).split("(?<=</svg>)(?=<svg)", -1)) {
+        List<MatchResult> lines = LABEL_LINE.matcher(svg).results().toList();
+        assertThat(lines.stream().map(found -> found.group(2)).collect(Collectors.joining()))
+            .isEqualToIgnoringWhitespace((label + detail).repeat(2));
+        for (int next = 1; next < lines.size(); next++) {
+          assertThat(Integer.parseInt(lines.get(next).group(1)))
+              .isGreaterThanOrEqualTo(
+                  Integer.parseInt(lines.get(next - 1).group(1)) + Canvas.LINE_HEIGHT);
+        }
+      }
+    }
   }
 
   @Test

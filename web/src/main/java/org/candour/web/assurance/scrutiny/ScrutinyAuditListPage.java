@@ -11,6 +11,8 @@ import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 
 /** View model of the audits, tasks and recommendations of one or more partnerships. */
@@ -25,7 +27,7 @@ public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
       List<Recommendation> recommendations) {}
 
   /** A task whose button {@code begins} a type of audit. It is a link if that is empty. */
-  public record Task(Link link, String about, String due, String colour, String begins) {}
+  public record Task(Link link, String about, DueLabel due, String begins) {}
 
   public record Row(Link link, String opened, String status) {}
 
@@ -49,11 +51,12 @@ public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
 
   static ScrutinyAuditListPage of(List<ScrutinyWorkspace> workspaces, LocalDate today) {
     return new ScrutinyAuditListPage(
-        joint(workspaces), workspaces.stream().map(workspace -> group(workspace, today)).toList());
+        joint(workspaces, today),
+        workspaces.stream().map(workspace -> group(workspace, today)).toList());
   }
 
   /** Returns one row for each joint audit, the newest first. */
-  private static List<Row> joint(List<ScrutinyWorkspace> workspaces) {
+  private static List<Row> joint(List<ScrutinyWorkspace> workspaces, LocalDate today) {
     Map<Link, List<ScrutinyAuditView>> parts = new LinkedHashMap<>();
     workspaces.stream()
         .flatMap(workspace -> workspace.audits().stream())
@@ -64,15 +67,15 @@ public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
                     .ifPresent(
                         link -> parts.computeIfAbsent(link, any -> new ArrayList<>()).add(audit)));
     return parts.entrySet().stream()
-        .map(joint -> jointRow(joint.getKey(), joint.getValue()))
+        .map(joint -> jointRow(joint.getKey(), joint.getValue(), today))
         .toList();
   }
 
-  private static Row jointRow(Link link, List<ScrutinyAuditView> parts) {
+  private static Row jointRow(Link link, List<ScrutinyAuditView> parts, LocalDate today) {
     long submitted = parts.stream().filter(part -> part.submitted().isPresent()).count();
     return new Row(
         link,
-        LondonTime.format(parts.get(0).opened()),
+        CaseDates.brief(parts.get(0).opened(), today),
         submitted == 0
             ? "In progress in " + Plural.count(parts.size(), "partnership")
             : "Submitted to " + submitted + " of " + Plural.count(parts.size(), "board"));
@@ -90,7 +93,6 @@ public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
                         Link.to(task.name(), WorkspaceUrls.task(workspace, task)),
                         task.about(),
                         ScrutinyHomePage.due(task, today),
-                        ScrutinyHomePage.colour(task, today),
                         task.kind() == ScrutinyWorkspace.TaskKind.BEGIN_AUDIT ? task.target() : ""))
             .toList(),
         workspace.audits().stream()
@@ -100,7 +102,7 @@ public record ScrutinyAuditListPage(List<Row> joint, List<Group> groups) {
                         Link.to(
                             audit.type().name() + " " + audit.reference(),
                             WorkspaceUrls.audit(caller, audit.reference())),
-                        LondonTime.format(audit.opened()),
+                        CaseDates.brief(audit.opened(), today),
                         audit.status()))
             .toList(),
         Recommendation.of(caller, workspace.recommendations()));

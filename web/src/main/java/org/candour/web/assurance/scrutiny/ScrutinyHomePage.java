@@ -22,6 +22,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
 import org.candour.web.common.ScrutineerMenu;
@@ -48,8 +49,7 @@ public record ScrutinyHomePage(
       String late,
       String timeliness,
       Link task,
-      String due,
-      String colour,
+      DueLabel due,
       String progress,
       List<Boolean> segments,
       boolean finished,
@@ -142,8 +142,7 @@ public record ScrutinyHomePage(
                 + ".",
         next.map(task -> Link.to(task.name(), WorkspaceUrls.task(workspace, task)))
             .orElse(Link.to("View audits", ScrutineerMenu.AUDITS)),
-        next.map(task -> due(task, today)).orElse("Nothing due"),
-        next.map(task -> colour(task, today)).orElse("grey"),
+        next.map(task -> due(task, today)).orElse(DueLabel.NOTHING_DUE),
         work.map(ScrutinyAuditView.Work::progress)
             .or(() -> audit.map(ScrutinyAuditView::status))
             .orElse("No audit yet"),
@@ -168,7 +167,12 @@ public record ScrutinyHomePage(
         : Plural.count(unanswered, "recommendation") + " unanswered";
   }
 
-  static String due(ScrutinyWorkspace.Task task, LocalDate today) {
+  static DueLabel due(ScrutinyWorkspace.Task task, LocalDate today) {
+    boolean soon = task.due().filter(day -> !day.isAfter(today.plusDays(1))).isPresent();
+    return new DueLabel(dueText(task, today), task.overdue() ? "late" : soon ? "soon" : "");
+  }
+
+  private static String dueText(ScrutinyWorkspace.Task task, LocalDate today) {
     if (task.workingDaysLate() > 0) {
       return Plural.count(task.workingDaysLate(), "working day") + " overdue";
     }
@@ -181,15 +185,10 @@ public record ScrutinyHomePage(
     if (DueDates.hasPassed(day, today)) {
       return task.overdue() ? "Overdue" : "Past target";
     }
-    return day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today);
-  }
-
-  static String colour(ScrutinyWorkspace.Task task, LocalDate today) {
-    LocalDate day = task.due().orElse(LocalDate.MAX);
-    if (task.overdue()) {
-      return "red";
+    if (day.equals(today.plusDays(1))) {
+      return "Due tomorrow";
     }
-    return day.isAfter(today.plusDays(1)) ? "grey" : "yellow";
+    return day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today);
   }
 
   private static List<Coming> coming(List<ScrutinyWorkspace> workspaces, LocalDate today) {
@@ -204,7 +203,7 @@ public record ScrutinyHomePage(
               Map.entry(
                   entry.on(),
                   new Coming(
-                      LondonTime.format(entry.on()),
+                      CaseDates.brief(entry.on(), today),
                       name(workspace),
                       entry.activity().label() + ": " + entry.subject(),
                       entry
@@ -224,7 +223,7 @@ public record ScrutinyHomePage(
                       Map.entry(
                           meeting.on(),
                           new Coming(
-                              LondonTime.format(meeting.on()),
+                              CaseDates.brief(meeting.on(), today),
                               name(workspace),
                               meeting.name(),
                               agenda(caller, meeting.id())))));

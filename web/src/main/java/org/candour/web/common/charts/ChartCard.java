@@ -3,26 +3,20 @@ package org.candour.web.common.charts;
 import java.util.List;
 import org.candour.document.write.chart.Chart;
 import org.candour.document.write.chart.Plot;
-import org.candour.web.common.Link;
 import org.candour.web.common.SafeHtml;
 
-/**
- * A chart for the {@code #chart} macro.
- *
- * @param links shown after the note, such as a link to the rows that were counted
- */
-public record ChartCard(Chart chart, SafeHtml svg, List<Key> legend, List<Link> links) {
+/** A chart for the {@code #chart} macro. */
+public record ChartCard(Chart chart, SafeHtml svg, List<Key> legend) {
 
   /** An entry of the legend. */
   public record Key(SafeHtml symbol, String label) {}
 
-  public static ChartCard of(Chart chart, Link... links) {
+  public static ChartCard of(Chart chart) {
     return new ChartCard(
         chart,
         new SafeHtml(chart.toHtml().orElse("")),
         chart.plot().map(Plot::legend).orElse(List.of()).stream()
             .map(entry -> new Key(new SafeHtml(entry.toSvg()), entry.label()))
-            .toList(),
-        List.of(links));
+            .toList());
   }
 }

@@ -1,8 +1,8 @@
 package org.candour.web.reporting.comparison;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.figures.Measure;
@@ -16,28 +16,34 @@ public final class AuditLinks {
 
   private AuditLinks() {}
 
-  /** Returns a link for each outcome that was chosen anywhere. */
-  static Link[] ofOutcomes(Comparison comparison, ComparisonFilter filter) {
+  /** Returns the link for the outcome that leads the comparison. */
+  static Optional<Link> leading(Comparison comparison, ComparisonFilter filter) {
+    return comparison.leadingOutcome().map(outcome -> link("Audit these cases: ", outcome, filter));
+  }
+
+  /** Returns a link for each of the other outcomes that were chosen anywhere. */
+  static List<Link> ofOtherOutcomes(Comparison comparison, ComparisonFilter filter) {
+    Optional<String> leading = comparison.leadingOutcome();
     return comparison.compared().stream()
         .flatMap(each -> each.outcomes().keySet().stream())
         .distinct()
+        .filter(outcome -> !leading.equals(Optional.of(outcome)))
         .sorted(Comparator.reverseOrder())
-        .map(
-            outcome -> link(PartnershipFigures.outcomeLabel(outcome), filter, Optional.of(outcome)))
-        .toArray(Link[]::new);
+        .map(outcome -> link("Audit: ", outcome, filter))
+        .toList();
   }
 
-  /** Returns these links, and one to audit the late referrals if there are any. */
-  static Link[] withLate(Link[] others, Comparison comparison, ComparisonFilter filter) {
-    boolean late = comparison.compared().stream().anyMatch(each -> each.count(Measure.LATE) > 0);
-    return Stream.concat(
-            Stream.of(others),
-            late ? Stream.of(link(Measure.LATE.label(), filter, Optional.empty())) : Stream.empty())
-        .toArray(Link[]::new);
+  /** Returns the link to audit the late referrals, if there are any. */
+  static Optional<Link> ofLate(Comparison comparison, ComparisonFilter filter) {
+    return comparison.compared().stream().anyMatch(each -> each.count(Measure.LATE) > 0)
+        ? Optional.of(Link.to("Audit the late referrals", url(filter.query(), Optional.empty())))
+        : Optional.empty();
   }
 
-  private static Link link(String label, ComparisonFilter filter, Optional<String> outcome) {
-    return Link.to("Audit these cases: " + label, url(filter.query(), outcome));
+  private static Link link(String prefix, String outcome, ComparisonFilter filter) {
+    return Link.to(
+        prefix + PartnershipFigures.outcomeLabel(outcome),
+        url(filter.query(), Optional.of(outcome)));
   }
 
   /**

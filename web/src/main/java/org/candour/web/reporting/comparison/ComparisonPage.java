@@ -1,6 +1,7 @@
 package org.candour.web.reporting.comparison;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.reporting.comparison.Comparison;
 import org.candour.application.reporting.comparison.ComparisonService;
@@ -15,38 +16,59 @@ import org.candour.web.common.charts.ChartCard;
 /** View model of the comparison. */
 public record ComparisonPage(
     ComparisonFilter filter,
-    List<ChartCard> charts,
-    ChartCard exceptions,
+    List<Card> charts,
+    Card exceptions,
     List<String> notes,
     String definitions,
     List<Link> lists) {
 
+  /**
+   * A chart with the links to the cases behind it.
+   *
+   * @param lead the link that follows from the headline
+   * @param linksLabel names the other links, which are folded away
+   */
+  public record Card(ChartCard figure, Optional<Link> lead, String linksLabel, List<Link> links) {
+    static Card of(Chart chart) {
+      return of(chart, "", List.of());
+    }
+
+    static Card of(Chart chart, String linksLabel, List<Link> links) {
+      return new Card(ChartCard.of(chart), Optional.empty(), linksLabel, links);
+    }
+  }
+
   public static ComparisonPage of(Comparison comparison) {
     List<Chart> charts = comparison.charts();
     ComparisonFilter filter = ComparisonFilter.of(comparison);
-    Link[] late =
+    Stream<Link> late =
         Leaders.of(comparison.partnerships(), each -> each.count(Measure.LATE)).stream()
             .map(
                 each ->
                     Link.to(
                         "See the late referrals in " + each.name(),
-                        listUrl(each) + filter.queryFor(Measure.LATE)))
-            .toArray(Link[]::new);
+                        listUrl(each) + filter.queryFor(Measure.LATE)));
     return new ComparisonPage(
         filter,
         List.of(
-            ChartCard.of(charts.get(0), AuditLinks.ofOutcomes(comparison, filter)),
-            ChartCard.of(charts.get(1), AuditLinks.withLate(late, comparison, filter)),
-            ChartCard.of(charts.get(2)),
-            ChartCard.of(charts.get(3))),
-        ChartCard.of(
+            new Card(
+                ChartCard.of(charts.get(0)),
+                AuditLinks.leading(comparison, filter),
+                "Audit another outcome",
+                AuditLinks.ofOtherOutcomes(comparison, filter)),
+            Card.of(
+                charts.get(1),
+                "See or audit the late referrals",
+                Stream.concat(late, AuditLinks.ofLate(comparison, filter).stream()).toList()),
+            Card.of(charts.get(2)),
+            Card.of(charts.get(3))),
+        Card.of(
             comparison.exceptions(),
+            "See a partnership’s exceptions",
             listed(comparison)
                 .map(
-                    each ->
-                        Link.to(
-                            "See those of " + each.name() + ".", listUrl(each) + filter.query()))
-                .toArray(Link[]::new)),
+                    each -> Link.to("Exceptions in " + each.name(), listUrl(each) + filter.query()))
+                .toList()),
         comparison.notes(),
         comparison.definitions(charts),
         listed(comparison)

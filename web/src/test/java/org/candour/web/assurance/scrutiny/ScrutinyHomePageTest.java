@@ -19,6 +19,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.tasks.Task.Standing;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
+import org.candour.web.cases.DueLabel;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -56,7 +57,7 @@ class ScrutinyHomePageTest {
             "In the last 12 months, the only referral was considered within 3 months. 2 of 3 were completed within 15 days.",
             "cd-scrutiny-card\"",
             "1 review has an overdue task.")
-        .doesNotContain("5 reviews", "more review");
+        .doesNotContain("5 reviews", "more review", "govuk-tag--grey");
   }
 
   private static ScrutinyWorkspace workspace(Caller caller) {
@@ -78,12 +79,16 @@ class ScrutinyHomePageTest {
             Optional.empty());
     var undated = RecordCopy.with(target, "due", Optional.empty());
 
-    assertThat(ScrutinyHomePage.due(target, today)).isEqualTo("Past target");
+    assertThat(ScrutinyHomePage.due(target, today)).isEqualTo(new DueLabel("Past target", "soon"));
     assertThat(ScrutinyHomePage.due(RecordCopy.with(target, "overdue", true), today))
-        .isEqualTo("Overdue");
+        .isEqualTo(new DueLabel("Overdue", "late"));
+    assertThat(
+            ScrutinyHomePage.due(
+                RecordCopy.with(target, "due", Optional.of(today.plusDays(1))), today))
+        .isEqualTo(new DueLabel("Due tomorrow", "soon"));
     assertThat(
             ScrutinyHomePage.due(
                 RecordCopy.with(undated, "neededBy", Optional.of(today.plusDays(2))), today))
-        .isEqualTo("Needed by 18 Mar");
+        .isEqualTo(new DueLabel("Needed by 18 Mar", ""));
   }
 }
