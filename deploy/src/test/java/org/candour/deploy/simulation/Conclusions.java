@@ -18,6 +18,7 @@ import org.candour.application.cases.Incident;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.identifiers.AnswerMeanings;
 import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.application.reporting.comparison.ReviewCategories;
 import org.candour.domain.journal.JournalEntry;
@@ -35,6 +36,7 @@ import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.CaseSummariser;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.tasks.Task;
+import org.candour.engine.tasks.TaskNeeds;
 
 /** Notes what the service concludes in a simulation, without the sentences in which it says so. */
 final class Conclusions implements Observer {
@@ -68,18 +70,10 @@ final class Conclusions implements Observer {
                   .sorted()
                   .toList()));
     }
-    state
+    // The state's own tasks have been taken out of their queues.
+    new DerivedCase(state.file(), state.assessment())
         .tasks()
-        .forEach(
-            task ->
-                lines.add(
-                    line(
-                        "task",
-                        task.review(),
-                        task.step(),
-                        ownerOf(task),
-                        task.kind(),
-                        task.timing())));
+        .forEach(task -> addTask(task, state, lines));
     state.assessment().all().forEach(review -> addProgress(review, state.now(), lines));
     Function<PersonId, AccessDecision> access =
         AccessEngine.accessChecker(state.file(), state.assessment());
@@ -94,6 +88,35 @@ final class Conclusions implements Observer {
       addReadings(state, readers, lines);
     }
     moments.add(lines);
+  }
+
+  /**
+   * The first task of a queue carries the earliest need of the whole queue. The policy's order may
+   * decide which task is first, so that need is noted for the queue, and each task has its own.
+   */
+  private void addTask(Task task, CaseState state, List<String> lines) {
+    Task.Timing timing = task.timing();
+    if (task.rank().followers() > 0) {
+      lines.add(
+          line(
+              "queue",
+              task.review(),
+              task.rank().followers(),
+              timing.need().map(Task.Need::before)));
+    }
+    if (task.rank().followers() > 0 || task.rank().queued()) {
+      timing =
+          new Task.Timing(
+              timing.since(),
+              timing.from(),
+              timing.due(),
+              state
+                  .assessment()
+                  .review(task.review())
+                  .flatMap(
+                      review -> new TaskNeeds(state.assessment()).ofStep(review, task.step())));
+    }
+    lines.add(line("task", task.review(), task.step(), ownerOf(task), task.kind(), timing));
   }
 
   /** A named person's code is a digest of their id, which includes the id of their role. */

@@ -2,8 +2,10 @@ package org.candour.deploy.simulation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.pathway.EndorsementOutcome;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
@@ -25,6 +27,7 @@ final class Plot {
   private final Dice dice;
   private final Depth depth;
   private final List<String> favourites;
+  private final Set<String> affirmed = new HashSet<>();
   private int setbacksLeft = 3;
 
   Plot(Dice dice, Depth depth) {
@@ -42,6 +45,15 @@ final class Plot {
     this.dice = dice;
     this.depth = depth;
     this.favourites = List.copyOf(favourites);
+  }
+
+  /** Makes people answer yes whenever a step asks for this fact. */
+  void affirm(String fact) {
+    affirmed.add(fact);
+  }
+
+  boolean affirms(String fact) {
+    return affirmed.contains(fact);
   }
 
   Optional<String> favourite(List<String> offered) {

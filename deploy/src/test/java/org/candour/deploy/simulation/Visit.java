@@ -70,6 +70,9 @@ record Visit(World world, Plot plot, TenantUser user, CaseView view, Task task) 
     for (PathwayQuestion question : questions) {
       plot.favourite(question.field().options().stream().map(offered -> offered.id()).toList())
           .ifPresent(id -> answers.replace(question.field().id(), new Value.Choice(id)));
+      if (plot.affirms(question.field().id())) {
+        answers.replace(question.field().id(), new Value.YesNo(true));
+      }
     }
     return answers;
   }

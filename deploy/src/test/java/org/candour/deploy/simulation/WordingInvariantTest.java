@@ -6,10 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.DynamicTest;
@@ -79,12 +83,25 @@ class WordingInvariantTest {
       Conclusions conclusions = new Conclusions(world, new Observations(world, installation));
       Simulation simulation = new Simulation(world, conclusions, Simulation.EVENTS, false);
       for (ReviewType type : world.reviewTypes()) {
-        requestAccess(world, simulation.refer(type, Plot.Depth.DEEP));
+        requestAccess(world, simulation.refer(type, leadingToPublication(world, type)));
         simulation.finish();
       }
       assertThat(simulation.faults()).isEmpty();
       return conclusions.moments();
     }
+  }
+
+  /** A policy may ask whether to publish, and chance must not leave publication untested. */
+  private static Plot leadingToPublication(World world, ReviewType type) {
+    Plot plot = new Plot(world.dice(), Plot.Depth.DEEP);
+    for (Step step : type.steps()) {
+      if (PublicationRules.of(step).isPresent()
+          && step.guard().onlyWhen().orElse(null) instanceof Criterion.FactIs condition
+          && condition.oneOf().equals(Set.of("yes"))) {
+        plot.affirm(condition.fact());
+      }
+    }
+    return plot;
   }
 
   private static void requestAccess(World world, String reference) {
