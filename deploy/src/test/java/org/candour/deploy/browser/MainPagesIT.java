@@ -11,7 +11,7 @@ class MainPagesIT extends AbstractPageSweep {
     BrowserUser user = signedIn("mk-together", "Grace Adeyemi");
     String aCase = demoCase(user, "Raymond Tolley");
     user.open("/meetings");
-    String meeting = page.locator(".cd-rows a").first().getAttribute("href");
+    String meeting = page.locator(".cd-meetings a").first().getAttribute("href");
     checkAll(
         "/p/mk-together/work",
         "/p/mk-together/cases",

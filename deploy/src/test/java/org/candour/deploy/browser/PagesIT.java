@@ -112,7 +112,7 @@ class PagesIT extends AbstractPageSweep {
       links(aCase + "/documents", "a[href*='/papers/']").forEach(all::add);
     }
     all.add(links(base + "/history", "tbody th a").reduce((link, next) -> next).orElseThrow());
-    links(base + "/meetings", ".cd-rows a").forEach(all::add);
+    links(base + "/meetings", ".cd-meetings a").forEach(all::add);
     for (String group : links(base + "/meetings", "a[href*='/groups/']").toList()) {
       all.add(group);
       links(group, "a[href*='/duties/']").forEach(all::add);
