@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.matters.MatterView;
@@ -32,6 +33,7 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.lists.ListedTask;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.reviews.reports.PaperDispatch;
 import org.candour.application.work.worklist.ChangeCursor;
@@ -80,6 +82,25 @@ class MattersTest {
         .contains("MK-2026-")
         .doesNotContain("RISK-");
     assertThat(row(MANAGER, risk.reference()).title()).isEqualTo("Zeppelin shortage");
+  }
+
+  @Test
+  void have_tasks_that_say_what_type_of_business_they_are_about() {
+    String risk = done(openRisk(MANAGER, Map.of("title", words("Airship shortage")))).reference();
+
+    List<ListedTask> tasks =
+        IntStream.rangeClosed(1, casework.lists().work(MANAGER, false, 1).due().pages())
+            .boxed()
+            .flatMap(page -> casework.lists().work(MANAGER, false, page).due().rows().stream())
+            .toList();
+
+    assertThat(tasks)
+        .filteredOn(task -> task.reference().equals(risk))
+        .isNotEmpty()
+        .allMatch(task -> task.about().equals("Assurance risk, " + risk));
+    assertThat(tasks)
+        .anyMatch(task -> task.reference().startsWith("MK-"))
+        .noneMatch(task -> task.about().contains("MK-"));
   }
 
   @Test

@@ -130,7 +130,7 @@ class TaskTargetsTest {
 
     assertThat(mail()).isEmpty();
     assertOnEveryList();
-    assertThat(page(SCRUTINEER).select("tr:contains(Target: 12 June 2026) th").eachText())
+    assertThat(page(SCRUTINEER).select("tr:contains(Target: 12 Jun) th").eachText())
         .satisfiesExactly(
             terms -> assertThat(terms).startsWith("Draft the terms of reference"),
             report -> assertThat(report).startsWith("Submit the draft report"));
@@ -138,7 +138,7 @@ class TaskTargetsTest {
     demo.waitDays(5);
     assertOnEveryList();
     assertThat(mail()).noneMatch(text -> text.contains("terms of reference"));
-    assertThat(page(GRACE).select("tr:contains(Target: 12 June 2026)").text())
+    assertThat(page(GRACE).select("tr:contains(Target: 12 Jun)").text())
         .containsIgnoringCase("past target")
         .doesNotContain("Overdue");
   }

@@ -2,6 +2,7 @@ package org.candour.application.cases;
 
 import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.pathway.ReviewType;
 
 /** Chooses how a list names the subject of a case. */
 public final class SubjectLabels {
@@ -13,6 +14,24 @@ public final class SubjectLabels {
    */
   public static String of(RequestContext request, CaseSubject subject) {
     return request.caller().inBusinessUnit() ? subject.label() : initials(request, subject);
+  }
+
+  /**
+   * Says what a task is about. A matter is about no person, so it goes by its type. The business
+   * unit's label stands alone in a list, so it has the reference too.
+   *
+   * @param kind the id of the type of review or matter
+   */
+  public static String ofTask(
+      RequestContext request, String reference, String kind, CaseSubject subject) {
+    return request
+        .framework()
+        .pathway(kind)
+        .filter(ReviewType::isMatter)
+        .map(
+            type ->
+                request.caller().inBusinessUnit() ? type.name() + ", " + reference : type.name())
+        .orElseGet(() -> of(request, subject));
   }
 
   /**

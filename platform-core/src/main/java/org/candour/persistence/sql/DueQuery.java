@@ -138,7 +138,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   }
 
   private static String withCases(String rows) {
-    return "select d.*, c.reference, c.about from ("
+    return "select d.*, c.reference, c.kind as case_kind, c.about from ("
         + rows
         + ") d left join review_case c force index (primary) on c.partnership = d.partnership and c.id = d.subject"
         + " order by d.due_at, d.subject, d.line";
@@ -240,6 +240,7 @@ record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
     return new DueItem(
         row.getString("subject"),
         Optional.ofNullable(row.getString("reference")),
+        Optional.ofNullable(row.getString("case_kind")).orElse(""),
         SqlCaseRepository.parseSubject(row.getString("about")),
         dueRow(row));
   }

@@ -587,7 +587,11 @@ public record SqlTaskRepository(Sql sql) implements TaskRepository {
                     .map(
                         inCase ->
                             new OpenTaskItem(
-                                inCase.id(), inCase.reference(), inCase.about(), row.task())))
+                                inCase.id(),
+                                inCase.reference(),
+                                inCase.kind(),
+                                inCase.about(),
+                                row.task())))
         .toList();
   }
 }

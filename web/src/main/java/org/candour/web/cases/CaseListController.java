@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.application.work.worklist.CaseOrder;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractPageController;
@@ -35,14 +36,24 @@ public class CaseListController extends AbstractPageController {
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("stage") @DefaultValue("") String stage,
       @QueryParam("outcome") @DefaultValue("") String outcome,
+      @QueryParam("sort") @DefaultValue("") String sort,
       @QueryParam("page") @DefaultValue("1") int page) {
-    CaseListFilter filter =
-        text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE;
-    if (text.isBlank() && filter.isEmpty()) {
-      ListService.CaseListView list = found(listService.browse(user(), Math.max(1, page)));
-      return render(list.caller(), SearchResults.listing(list.cases()), "", filter);
+    if (!text.isBlank()) {
+      return search(caller(), text, page);
     }
-    return show(caller(), text, filter, page);
+    CaseListFilter filter = CaseListFilters.parse(status, type, stage, outcome);
+    CaseOrder order = CaseOrder.of(sort);
+    if (filter.isEmpty() && order == CaseOrder.ADDED) {
+      ListService.CaseListView list = found(listService.browse(user(), Math.max(1, page)));
+      return render(list.caller(), SearchResults.listing(list.cases()), "", filter, order);
+    }
+    Caller caller = caller();
+    return render(
+        caller,
+        SearchResults.listing(listService.cases(caller.user(), filter, order, Math.max(1, page))),
+        "",
+        filter,
+        order);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
@@ -52,23 +63,20 @@ public class CaseListController extends AbstractPageController {
   public Response find(
       @FormParam("text") @DefaultValue("") String text,
       @FormParam("page") @DefaultValue("1") int page) {
-    return show(caller(), text, CaseListFilter.NONE, page);
+    return search(caller(), text, page);
   }
 
-  private Response show(Caller caller, String text, CaseListFilter filter, int page) {
+  private Response search(Caller caller, String text, int page) {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
-    SearchResults results =
-        filter.isEmpty()
-            ? listService.search(caller.user(), wanted, Math.max(1, page))
-            : SearchResults.listing(listService.cases(caller.user(), filter, Math.max(1, page)));
-    return render(caller, results, wanted, filter);
+    SearchResults results = listService.search(caller.user(), wanted, Math.max(1, page));
+    return render(caller, results, wanted, CaseListFilter.NONE, CaseOrder.ADDED);
   }
 
   private Response render(
-      Caller caller, SearchResults results, String wanted, CaseListFilter filter) {
+      Caller caller, SearchResults results, String wanted, CaseListFilter filter, CaseOrder order) {
     return PageResponses.show(
         "cases/cases.vm",
         Page.of(caller, MenuSection.CASES, "Cases"),
-        CaseListPage.of(results, caller, wanted, filter, clock.instant()));
+        CaseListPage.of(results, caller, wanted, filter, order, clock.instant()));
   }
 }

@@ -2,10 +2,12 @@ package org.candour.web.cases;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.application.work.worklist.CaseOrder;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.progress.ProgressOptions;
 import org.candour.web.common.Urls;
@@ -17,7 +19,9 @@ public record CaseListFilters(
     List<Pick> types,
     List<Pick> stages,
     List<OutcomeGroup> outcomes,
-    boolean applied) {
+    List<Pick> orders,
+    boolean applied,
+    boolean sorted) {
 
   /** The outcomes of one review type. Their values are written "type:option". */
   public record OutcomeGroup(String type, List<Pick> options) {}
@@ -40,12 +44,17 @@ public record CaseListFilters(
         + parameter("outcome", reviews.outcome());
   }
 
+  /** Formats a filter and an order in the same way. */
+  static String query(CaseListFilter filter, CaseOrder order) {
+    return query(filter) + parameter("sort", order == CaseOrder.ADDED ? "" : order.code());
+  }
+
   private static String parameter(String name, String value) {
     return value.isEmpty() ? "" : name + "=" + Urls.encode(value) + "&";
   }
 
   /** An agency contact reads no review in full, and so can filter only by status. */
-  static CaseListFilters of(Caller caller, CaseListFilter filter) {
+  static CaseListFilters of(Caller caller, CaseListFilter filter, CaseOrder order) {
     Collection<ReviewType> types =
         caller.role() == PrimaryRole.AGENCY_CONTACT
             ? List.of()
@@ -65,7 +74,11 @@ public record CaseListFilters(
             .map(type -> outcomes(type, chosen))
             .filter(group -> !group.options().isEmpty())
             .toList(),
-        !filter.isEmpty());
+        Stream.of(CaseOrder.values())
+            .map(each -> pick(each.code(), each.label(), order.code()))
+            .toList(),
+        !filter.isEmpty(),
+        order != CaseOrder.ADDED);
   }
 
   private static OutcomeGroup outcomes(ReviewType type, ReviewFilter chosen) {

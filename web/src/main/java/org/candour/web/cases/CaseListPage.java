@@ -8,6 +8,7 @@ import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.application.work.worklist.CaseOrder;
 import org.candour.domain.time.DueDates;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Delay;
@@ -65,16 +66,21 @@ public record CaseListPage(
   public record Review(String type, String stage, String outcome) {}
 
   static CaseListPage of(
-      SearchResults results, Caller caller, String text, CaseListFilter filter, Instant now) {
+      SearchResults results,
+      Caller caller,
+      String text,
+      CaseListFilter filter,
+      CaseOrder order,
+      Instant now) {
     String base = Urls.inPartnership(caller);
     ListRows.Page<ListRows.CaseRow> page = results.cases();
     boolean onlyThisPage = !results.notSearched().isEmpty() && page.pages() > 1;
     return new CaseListPage(
         base,
         text,
-        CaseListFilters.of(caller, filter),
+        CaseListFilters.of(caller, filter, order),
         page.rows().stream().map(r -> row(r, base, caller.canSeeNamesInLists(), now)).toList(),
-        Pager.of(page, base + "/cases?" + CaseListFilters.query(filter) + "page="),
+        Pager.of(page, base + "/cases?" + CaseListFilters.query(filter, order) + "page="),
         FormPager.of(results.longerList()),
         results.meetings().rows().stream().map(meeting -> link(meeting, base)).toList(),
         FormPager.of(results.meetings()).shown(),
@@ -168,10 +174,10 @@ public record CaseListPage(
         row.found().map(ListRows.Found::title).orElse(""),
         row.found().map(found -> href(found, base, row.reference())).orElse(""),
         reviews(row),
-        LondonTime.format(row.received().day()),
+        CaseDates.brief(row.received().day()),
         label,
         due.filter(before -> DueDates.hasPassed(before, now))
-            .map(d -> LondonTime.format(LondonTime.lastDay(d)))
+            .map(d -> CaseDates.brief(LondonTime.lastDay(d), LondonTime.dayOf(now)))
             .orElse(""));
   }
 }

@@ -36,7 +36,7 @@ public record DeadlineView(
         due.stepName(),
         responsibleParty(due, due.responsiblePartyName()),
         due.unassignedReason().orElse(""),
-        day(due),
+        day(due, now),
         DueLabel.of(due, now),
         due.message(),
         notes(due),
@@ -76,11 +76,11 @@ public record DeadlineView(
   /**
    * Formats the last day, or the time for a limit counted in hours. Empty until there is a date.
    */
-  static String day(StepDeadline due) {
+  static String day(StepDeadline due, Instant now) {
     return due.calculation()
         .filter(r -> r.limit().endsAtExactTime() && due.extendedFrom().isEmpty())
         .map(DeadlineCalculation::date)
-        .or(() -> due.day().map(LondonTime::format))
+        .or(() -> due.day().map(day -> CaseDates.brief(day, LondonTime.dayOf(now))))
         .map(day -> day + due.closed().map(why -> " (" + why + ")").orElse(""))
         .orElse("");
   }

@@ -62,7 +62,7 @@ public record StepRow(
           status.step().name(),
           "",
           owner(view, status, open),
-          first.map(DeadlineView::day).orElse(""),
+          first.map(due -> DeadlineView.day(due, now)).orElse(""),
           first
               .filter(due -> due.state() == StepDeadline.State.OVERDUE)
               .map(due -> DueLabel.of(due, now))
@@ -79,8 +79,8 @@ public record StepRow(
         actions.url().orElse(""),
         owner(view, status, open),
         first
-            .map(DeadlineView::day)
-            .or(() -> target.map(day -> "Target: " + LondonTime.format(day)))
+            .map(due -> DeadlineView.day(due, now))
+            .or(() -> target.map(day -> "Target: " + CaseDates.brief(day, LondonTime.dayOf(now))))
             .or(() -> dateOfTask(view, review, status))
             .orElse(""),
         pending(view, review, status)
@@ -126,7 +126,7 @@ public record StepRow(
     List<Task> tasks = tasks(view, review, status);
     return opening(view, review, status)
         .flatMap(Task::lastDay)
-        .map(LondonTime::format)
+        .map(day -> CaseDates.brief(day, LondonTime.dayOf(now)))
         .or(
             () ->
                 tasks.stream()
@@ -208,7 +208,10 @@ public record StepRow(
             () ->
                 status
                     .planned()
-                    .map(when -> DueLabel.plain("For " + LondonTime.format(when.day()))))
+                    .map(
+                        when ->
+                            DueLabel.plain(
+                                "For " + CaseDates.brief(when.day(), LondonTime.dayOf(now)))))
         .orElse(DueLabel.plain(status.byAgency().isEmpty() ? "Not started" : "In progress"));
   }
 

@@ -1,6 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.web.common.ReasonView;
 
 /**
@@ -21,6 +22,11 @@ public record StepsPage(
     List<ReviewPanel> caseDuties,
     List<ReasonView> unseen,
     List<TargetsForm.Field> targets) {
+  /** Returns the reviews, and then the case's own duties. */
+  public List<ReviewPanel> panels() {
+    return Stream.concat(reviews.stream(), caseDuties.stream()).toList();
+  }
+
   StepsPage withTargets(List<TargetsForm.Field> fields) {
     return new StepsPage(head, findings, recorded, reviews, caseDuties, unseen, fields);
   }

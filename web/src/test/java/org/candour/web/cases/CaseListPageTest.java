@@ -7,15 +7,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.lists.ListRows;
+import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.application.work.worklist.CaseOrder;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Page;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,8 +29,8 @@ class CaseListPageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-48, true, Overdue 12 January 2026, Overdue",
-    "-48, false, Past target 12 January 2026, Past target",
+    "-48, true, Overdue 12 Jan, Overdue",
+    "-48, false, Past target 12 Jan, Past target",
     "2, false, Due today, Due today",
     "72, false, Due 17 Jan, ''"
   })
@@ -53,11 +57,39 @@ class CaseListPageTest {
         TestPageRenderer.page(
             "cases/cases.vm",
             Page.plain("Cases"),
-            CaseListPage.of(results, CasePageFixture.any().caller(), "", CaseListFilter.NONE, NOW));
+            CaseListPage.of(
+                results,
+                CasePageFixture.any().caller(),
+                "",
+                CaseListFilter.NONE,
+                CaseOrder.ADDED,
+                NOW));
 
     Element shown = Jsoup.parse(html).expectFirst("tbody td:last-child");
     assertThat(String.join(" ", shown.children().eachText())).isEqualTo(cell);
     assertThat(shown.select(".govuk-tag").text()).isEqualTo(tag);
+  }
+
+  @Test
+  void keeps_the_order_and_the_filter_on_the_next_page() {
+    SearchResults results = SearchResults.listing(new ListRows.Page<>(List.of(), 1, 20, 45));
+    CaseListPage view =
+        CaseListPage.of(
+            results,
+            CasePageFixture.any().caller(),
+            "",
+            new CaseListFilter("open", ReviewFilter.NONE),
+            CaseOrder.of("next-due"),
+            NOW);
+
+    Document page = Jsoup.parse(TestPageRenderer.page("cases/cases.vm", Page.plain("Cases"), view));
+
+    assertThat(view.pager().next()).endsWith("/cases?status=open&sort=next-due&page=2");
+    assertThat(
+            page.select(".cd-filters form[method=get] details[open] select[name=sort] [selected]")
+                .text())
+        .isEqualTo("Next due");
+    assertThat(page.select(".cd-filters form[method=post] input[name=text]")).hasSize(1);
   }
 
   private static <T> ListRows.Page<T> page(List<T> rows) {

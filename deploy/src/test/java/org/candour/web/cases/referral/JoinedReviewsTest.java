@@ -35,6 +35,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.referrals.CaseReferral;
 import org.candour.engine.tasks.Task;
+import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StepRow;
@@ -387,7 +388,9 @@ class JoinedReviewsTest {
         .as("All tasks and dates has the date of the task")
         .filteredOn(row -> row.name().equals("Open the full review"))
         .extracting(StepRow::due)
-        .containsExactly(LondonTime.format(opening.lastDay().orElseThrow()));
+        .containsExactly(
+            CaseDates.brief(
+                opening.lastDay().orElseThrow(), LondonTime.dayOf(view.assessment().about())));
     var open = new ReviewCommand.OpenReview("full", "", Map.of(), Map.of());
 
     desk.onCase(mo, reference, open);

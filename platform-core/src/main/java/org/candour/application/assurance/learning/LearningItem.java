@@ -38,6 +38,7 @@ public record LearningItem(
   /**
    * An action that responds to it. Absent texts are empty.
    *
+   * @param finished whether it is complete, so that its impact can be checked
    * @param progress the latest account of what was done
    * @param effect whether it worked; empty if that has not been checked
    */
@@ -45,6 +46,7 @@ public record LearningItem(
       String text,
       String owner,
       String status,
+      boolean finished,
       String progress,
       Optional<ActionPlanEvent.ImpactChecked.Result> effect,
       String evidence) {}

@@ -36,6 +36,7 @@ import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.progress.ReviewName;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.summary.ActionSummary;
 
 /** Collects the findings and recommendations that the caller may see. It logs no access. */
 record LearningItemReader(RequestContext request) {
@@ -199,6 +200,7 @@ record LearningItemReader(RequestContext request) {
                     action.description().displayText(),
                     action.ownerIn(request.framework().register()),
                     action.state().displayText(),
+                    action.state() == ActionStatus.State.ACCEPTED,
                     text(action.outcome().or(action::progress).flatMap(ActionStatus.Update::text)),
                     action.latestCheck().map(ActionImpact.Check::result),
                     text(action.latestCheck().map(ActionImpact.Check::evidence))))
@@ -275,6 +277,7 @@ record LearningItemReader(RequestContext request) {
         action.text(),
         action.progress().agency().isEmpty() ? "" : agency(action.progress().agency()),
         action.progress().status().label(),
+        action.progress().status() == ActionSummary.Status.REPORTED_DONE,
         action.notes(),
         action.progress().effect(),
         "");

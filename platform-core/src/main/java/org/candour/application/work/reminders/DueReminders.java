@@ -145,6 +145,7 @@ record DueReminders(
                 new OpenTaskItem(
                     deadline.subject(),
                     deadline.caseReference().orElseThrow(),
+                    deadline.kind(),
                     deadline.about(),
                     task))
         .toList();

@@ -1,5 +1,7 @@
 package org.candour.application.work.worklist;
 
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,24 +45,84 @@ record FilteredCaseQuery(WorkListQueries lists) {
           progress.countMatching(request.partnership(), scope, cases, filter.reviews()),
           false);
     }
-    // A match in the projection, even in the total, could reveal an outcome that is hidden from
-    // them.
-    List<CaseRow> candidates =
-        progress.matching(request.partnership(), scope, cases, filter.reviews(), 0, MAX_CHECKED);
+    Matches matches = visibleMatches(scope, cases, filter.reviews());
+    return slice(matches.rows(), matches.more(), number);
+  }
+
+  /**
+   * Returns a page of matches in another order. Every match is read, because the next due date
+   * depends on the reader. Cases that tie stay newest first.
+   */
+  ListRows.Page<ListRows.CaseRow> sorted(CaseListFilter filter, CaseOrder order, int number) {
+    AccessScope scope = lists.to();
+    Matches matches = allMatches(scope, filter);
+    return slice(
+        matches.rows().stream().sorted(comparator(order, scope, matches.rows())).toList(),
+        matches.more(),
+        number);
+  }
+
+  /**
+   * The cases that match, newest first.
+   *
+   * @param more whether older cases were left unchecked
+   */
+  private record Matches(List<CaseRow> rows, boolean more) {}
+
+  private Matches allMatches(AccessScope scope, CaseListFilter filter) {
+    RequestContext request = lists.request();
+    CaseFilter cases = new CaseFilter(filter.statuses(), Optional.empty(), Optional.empty());
+    if (filter.reviews().equals(ReviewFilter.NONE)) {
+      return new Matches(
+          request.tx().cases().older(request.partnership(), scope, cases, "", Integer.MAX_VALUE),
+          false);
+    }
+    return scope.everyCase()
+        ? new Matches(candidates(scope, cases, filter.reviews(), Integer.MAX_VALUE), false)
+        : visibleMatches(scope, cases, filter.reviews());
+  }
+
+  /**
+   * A match in the projection, even in the total, could reveal an outcome that is hidden from the
+   * reader.
+   */
+  private Matches visibleMatches(AccessScope scope, CaseFilter cases, ReviewFilter reviews) {
+    List<CaseRow> candidates = candidates(scope, cases, reviews, MAX_CHECKED);
     Map<String, List<ReviewProgressRow>> visible =
-        VisibleProgress.of(request, scope, candidates).reviewsOf(candidates);
-    List<CaseRow> matches =
+        VisibleProgress.of(lists.request(), scope, candidates).reviewsOf(candidates);
+    return new Matches(
         candidates.stream()
             .filter(
                 row ->
-                    visible.getOrDefault(row.id(), List.of()).stream()
-                        .anyMatch(filter.reviews()::matches))
-            .toList();
-    return page(
-        matches.stream().skip(skip).limit(PageOfCases.SIZE).toList(),
-        number,
-        matches.size(),
+                    visible.getOrDefault(row.id(), List.of()).stream().anyMatch(reviews::matches))
+            .toList(),
         candidates.size() == MAX_CHECKED);
+  }
+
+  private List<CaseRow> candidates(
+      AccessScope scope, CaseFilter cases, ReviewFilter reviews, int maximum) {
+    RequestContext request = lists.request();
+    return request
+        .repository(ProgressRepository.class)
+        .matching(request.partnership(), scope, cases, reviews, 0, maximum);
+  }
+
+  private Comparator<CaseRow> comparator(CaseOrder order, AccessScope scope, List<CaseRow> cases) {
+    return switch (order) {
+      case ADDED -> Comparator.comparing(CaseRow::id).reversed();
+      case REFERRED_LATEST -> Comparator.comparing(CaseRow::openedAt).reversed();
+      case REFERRED_EARLIEST -> Comparator.comparing(CaseRow::openedAt);
+      case REFERENCE -> Comparator.comparing(CaseRow::reference);
+      case NEXT_DUE -> {
+        VisibleDueDates dates = VisibleDueDates.inBatches(lists.request(), scope, cases);
+        yield Comparator.comparing(
+            row -> dates.overdueFrom(row).or(() -> dates.next(row)).orElse(Instant.MAX));
+      }
+    };
+  }
+
+  private ListRows.Page<ListRows.CaseRow> slice(List<CaseRow> all, boolean more, int number) {
+    return page(ListRows.Page.of(all, number, PageOfCases.SIZE).rows(), number, all.size(), more);
   }
 
   private ListRows.Page<ListRows.CaseRow> page(

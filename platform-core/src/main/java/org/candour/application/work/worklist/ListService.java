@@ -202,6 +202,18 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
         .orElseGet(WorkListQueries::noCases);
   }
 
+  /** Returns the cases that match a filter, sorted across all pages. */
+  public ListRows.Page<ListRows.CaseRow> cases(
+      TenantUser user, CaseListFilter filter, CaseOrder order, int page) {
+    return order == CaseOrder.ADDED
+        ? cases(user, filter, page)
+        : current(
+                user,
+                request ->
+                    new FilteredCaseQuery(new WorkListQueries(request)).sorted(filter, order, page))
+            .orElseGet(WorkListQueries::noCases);
+  }
+
   /** Returns a page of the cases that match a filter, together with the cursor. */
   public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
       TenantUser user, String text, CaseListFilter filter, int page) {

@@ -144,7 +144,11 @@ public final class OthersTasks {
             .filter(
                 task ->
                     task.kind() == Task.Kind.RECORD_REPLY || !unit.contains(task.owner().code()))
-            .map(task -> found(new OpenTaskItem(row.id(), row.reference(), row.about(), task)));
+            .map(
+                task ->
+                    found(
+                        new OpenTaskItem(
+                            row.id(), row.reference(), row.kind(), row.about(), task)));
     Stream<Found> actions =
         new AssignedActionQuery(request)
             .in(opened, this::isOthers).entrySet().stream()

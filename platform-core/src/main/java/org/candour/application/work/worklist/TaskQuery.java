@@ -519,7 +519,7 @@ public record TaskQuery(RequestContext request, AccessScope scope) {
                 TaskRowMapper.of(
                     item.task(),
                     item.reference(),
-                    SubjectLabels.of(request, item.about()),
+                    SubjectLabels.ofTask(request, item.reference(), item.kind(), item.about()),
                     request.caller(),
                     order()))
         .toList();

@@ -100,6 +100,7 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
     return inCase(
         task,
         item.reference(),
+        item.kind(),
         item.about(),
         new Details(
             Source.CASE,
@@ -139,6 +140,7 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
     return inCase(
         task,
         reference,
+        item.kind(),
         item.about(),
         new Details(
             Source.DEADLINE,
@@ -161,12 +163,13 @@ record TaskRowMapper(RequestContext request, Set<String> mine, DeadlineVacancies
         .orElse("");
   }
 
-  private ListedTask inCase(Task task, String reference, CaseSubject about, Details details) {
+  private ListedTask inCase(
+      Task task, String reference, String kind, CaseSubject about, Details details) {
     ListedTask row =
         of(
             task,
             reference,
-            SubjectLabels.of(request, about),
+            SubjectLabels.ofTask(request, reference, kind, about),
             request.caller(),
             UndatedOrder.byNeed(request.now()));
     return new ListedTask(

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.candour.application.cases.SubjectLabels;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
@@ -27,7 +26,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
-import org.candour.domain.time.DueDates;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 
@@ -310,28 +308,8 @@ public record WorkListQueries(RequestContext request) {
 
   private List<ListRows.CaseRow> rows(
       VisibleProgress progress, List<CaseRow> cases, Map<String, ListRows.Found> found) {
-    AccessScope scope = progress.scope();
     Map<String, List<ReviewProgressRow>> reviews = progress.reviewsOf(cases);
-    boolean seesAll = request.caller().canSeeAccessLog();
-    Map<String, Instant> visible =
-        seesAll
-            ? Map.of()
-            : new TaskQuery(request, scope)
-                .earliest(DueFilter.all(), cases.stream().map(CaseRow::id).toList());
-    Function<CaseRow, Optional<Instant>> nextDue =
-        row -> seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id()));
-    List<String> passed =
-        cases.stream()
-            .filter(
-                row ->
-                    nextDue
-                        .apply(row)
-                        .filter(due -> DueDates.hasPassed(due, request.now()))
-                        .isPresent())
-            .map(CaseRow::id)
-            .toList();
-    Map<String, Instant> overdue =
-        new TaskQuery(request, scope).earliest(DueFilter.overdueAt(request.now()), passed);
+    VisibleDueDates dates = VisibleDueDates.of(progress, cases);
     Map<String, String> names =
         new ListedReviewNames(request, progress.listings()).of(cases, reviews);
     return cases.stream()
@@ -340,8 +318,8 @@ public record WorkListQueries(RequestContext request) {
                 row(
                     row,
                     Optional.ofNullable(names.get(row.id())),
-                    nextDue.apply(row),
-                    Optional.ofNullable(overdue.get(row.id())),
+                    dates.next(row),
+                    dates.overdueFrom(row),
                     reviews.getOrDefault(row.id(), List.of()),
                     Optional.ofNullable(found.get(row.id()))))
         .toList();

@@ -26,9 +26,7 @@ public record EarlierPanel(
             + (earlier.sameThemeTotal() > shown
                 ? ": the closest " + shown + " of " + earlier.sameThemeTotal()
                 : ""),
-        earlier.sameTheme().stream()
-            .map(match -> LearningItemCard.of(match, caller, themes))
-            .toList());
+        LearningItemCard.listOf(earlier.sameTheme(), caller, themes));
   }
 
   /** Returns the panel of each recommendation of a case, by the recommendation's id. */

@@ -9,8 +9,9 @@ import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.learning.Themes;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
 import org.candour.web.common.Link;
 import org.candour.web.common.form.CheckboxOptions;
 
@@ -19,7 +20,7 @@ import org.candour.web.common.form.CheckboxOptions;
  *
  * @param wording the words that it shares with what was searched for
  * @param repeats how many identical items it stands for
- * @param noAction what to say if nothing is recorded as done about it
+ * @param actionNote says that it has no action, or where its other actions are listed
  */
 public record LearningItemCard(
     String kind,
@@ -34,17 +35,51 @@ public record LearningItemCard(
     int repeats,
     List<String> responses,
     List<Action> actions,
-    String noAction) {
+    String actionNote) {
   private static final int MAX_WORDS = 12;
 
-  /** An action, with whether it worked. */
+  /** An action, with whether it worked. The effect is empty while there is nothing to check. */
   public record Action(
       String text, String progress, String effect, String colour, String evidence) {}
 
+  /**
+   * Builds the cards of one list. A finding leaves out any action that a recommendation in the list
+   * shows.
+   */
+  static List<LearningItemCard> listOf(
+      List<EarlierLearning.Match> matches, Caller caller, Themes themes) {
+    List<LearningItem> items = matches.stream().map(EarlierLearning.Match::item).toList();
+    return matches.stream()
+        .map(match -> of(match, ownActions(match.item(), items), caller, themes))
+        .toList();
+  }
+
+  private static List<LearningItem.Action> ownActions(
+      LearningItem item, List<LearningItem> listed) {
+    if (item.recommendation()) {
+      return item.actions();
+    }
+    List<LearningItem.Action> recommended =
+        listed.stream()
+            .filter(other -> other.recommendation() && other.source().equals(item.source()))
+            .flatMap(other -> other.actions().stream())
+            .toList();
+    return item.actions().stream().filter(action -> !recommended.contains(action)).toList();
+  }
+
   static LearningItemCard of(EarlierLearning.Match match, Caller caller, Themes themes) {
+    return of(match, match.item().actions(), caller, themes);
+  }
+
+  private static LearningItemCard of(
+      EarlierLearning.Match match,
+      List<LearningItem.Action> actions,
+      Caller caller,
+      Themes themes) {
     LearningItem item = match.item();
     return of(
         item,
+        actions,
         caller,
         themes,
         match.words(),
@@ -60,11 +95,12 @@ public record LearningItemCard(
 
   /** Builds the card for the item's own case, which it need not name. */
   static LearningItemCard inItsCase(LearningItem item, Caller caller, Themes themes) {
-    return of(item, caller, themes, List.of(), 0, "", "");
+    return of(item, item.actions(), caller, themes, List.of(), 0, "", "");
   }
 
   private static LearningItemCard of(
       LearningItem item,
+      List<LearningItem.Action> actions,
       Caller caller,
       Themes themes,
       List<String> words,
@@ -92,7 +128,7 @@ public record LearningItemCard(
         marks,
         source,
         href,
-        LondonTime.format(item.day()),
+        CaseDates.brief(item.day()),
         item.text(),
         item.themes().stream()
             .map(
@@ -102,8 +138,18 @@ public record LearningItemCard(
         words.stream().limit(MAX_WORDS).collect(Collectors.joining(", ")),
         repeats,
         item.responses(),
-        item.actions().stream().map(LearningItemCard::action).toList(),
-        unanswered ? "No action is linked to this." : "");
+        actions.stream().map(LearningItemCard::action).toList(),
+        unanswered
+            ? "No action is linked to this."
+            : listedElsewhere(item.actions().size() - actions.size()));
+  }
+
+  private static String listedElsewhere(int actions) {
+    return actions == 0
+        ? ""
+        : "This review’s recommendations on this page list "
+            + Plural.count(actions, "action")
+            + " for this finding.";
   }
 
   private static Action action(LearningItem.Action action) {
@@ -116,7 +162,7 @@ public record LearningItemCard(
         action
             .effect()
             .map(ActionPlanEvent.ImpactChecked.Result::label)
-            .orElse("Impact not checked"),
+            .orElse(action.finished() ? "Impact not checked" : ""),
         action
             .effect()
             .map(

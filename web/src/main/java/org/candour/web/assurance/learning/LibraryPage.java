@@ -67,9 +67,7 @@ public record LibraryPage(
         !filter.text().isEmpty()
             ? "Similar wording"
             : library.themes().find(filter.theme()).map(Theme::name).orElse("Latest"),
-        library.page().rows().stream()
-            .map(match -> LearningItemCard.of(match, caller, library.themes()))
-            .toList(),
+        LearningItemCard.listOf(library.page().rows(), caller, library.themes()),
         Pager.of(
             library.page(),
             LearningUrls.theme(caller, filter.theme())

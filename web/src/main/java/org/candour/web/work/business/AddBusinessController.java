@@ -22,9 +22,6 @@ import org.candour.web.common.form.FormFlow;
 public class AddBusinessController extends AbstractPageController {
   @Inject OpenBusinessService businessService;
 
-  /** View model of the question. */
-  public record Choices(String action, List<OpenBusinessService.Startable> groups) {}
-
   @GET
   public Response show() {
     return flow(caller(), businessService.startable(user())).show();
@@ -54,7 +51,7 @@ public class AddBusinessController extends AbstractPageController {
     return FormFlow.of(
         "business/add.vm",
         OpenBusinessPage.subpage(caller, "Add business"),
-        form -> new Choices(OpenBusinessPage.base(caller) + "/add-business", groups));
+        form -> BusinessChoices.of(OpenBusinessPage.base(caller), groups));
   }
 
   /** A report is already drafted for each period, so it starts with choosing one. */

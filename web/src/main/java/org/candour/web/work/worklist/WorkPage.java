@@ -181,7 +181,9 @@ public record WorkPage(
     return new Row(
         row.name(),
         TaskLine.href(row, caller),
-        TaskLine.join(", ", row.about(), row.reference()),
+        row.about().endsWith(row.reference())
+            ? row.about()
+            : TaskLine.join(", ", row.about(), row.reference()),
         label,
         row.details()
             .closed()

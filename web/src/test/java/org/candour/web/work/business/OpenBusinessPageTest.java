@@ -16,6 +16,8 @@ import org.candour.application.work.business.OpenBusinessService;
 import org.candour.application.work.business.OpenItem;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +79,37 @@ class OpenBusinessPageTest {
             "Idle Panel")
         .doesNotContain("Risk 5");
     assertThat(render(work(BOARD, List.of()))).contains("There is no open business");
+  }
+
+  @Test
+  void leads_with_the_everyday_kinds_of_business_and_folds_the_rest() {
+    Document page =
+        choices(
+            "multi-agency-course",
+            "partnership-bulletin",
+            "partnership-annual-report",
+            "multi-agency-audit");
+
+    assertThat(page.select(".govuk-radios > div > input").eachAttr("value"))
+        .containsExactly("multi-agency-audit", "partnership-annual-report", "partnership-bulletin");
+    assertThat(page.select("details:not([open]) input[name=type]").eachAttr("value"))
+        .containsExactly("multi-agency-course");
+    assertThat(
+            choices("multi-agency-course").select(".govuk-radios > div > input").eachAttr("value"))
+        .containsExactly("multi-agency-course");
+  }
+
+  private Document choices(String... types) {
+    OpenBusinessService.Startable offered =
+        new OpenBusinessService.Startable(
+            BOARD,
+            List.of(types).stream()
+                .map(id -> caller.framework().pathway(id).orElseThrow())
+                .toList());
+    return Jsoup.parse(
+        TestPageRenderer.html(
+            AddBusinessController.choose(
+                caller, List.of(offered), TestPageRenderer.formData("type", ""))));
   }
 
   @Test
