@@ -385,6 +385,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("ReviewUnderWay:date", "2026-01-06");
     all.put("under-way:from", "");
     all.put("stage", "");
+    all.put("sort", "next-due");
     all.put("ended", "");
     all.put("asked", "yes");
     all.put("show", "");
