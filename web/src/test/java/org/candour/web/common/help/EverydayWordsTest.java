@@ -42,6 +42,7 @@ class EverydayWordsTest {
     "off sick, people#arrange-cover",
     "maternity leave, people#arrange-cover",
     "out of office, people#arrange-cover",
+    "cannot attend the meeting, panel-member#prepare-for-a-meeting-or-send-apologies",
     "Christmas closure, non-working-days#non-working-days",
     "public holidays, non-working-days#bank-holidays",
     "add a user, people#invite-a-person",
