@@ -115,6 +115,23 @@ class EverydayWordsTest {
     assertThat(found(abbreviation)).first().asString().startsWith("glossary#");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"I know the family", "I know this family", "what if I know the child"})
+  void knowing_the_family_finds_conflicts_of_interest_first(String question) {
+    assertThat(found(question)).first().asString().containsPattern("#.*conflicts?-of-interest$");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "we do not know the family",
+        "I don't know this family",
+        "we don’t know the child"
+      })
+  void not_knowing_the_family_finds_how_to_reply_first(String question) {
+    assertThat(found(question)).startsWith("agency-contact#send-your-return");
+  }
+
   @Test
   void an_abbreviation_with_two_meanings_finds_both() {
     assertThat(found("SAR"))
