@@ -38,6 +38,7 @@ public record PaperChronology(
     PaperSubjects subjects, SeenSubjects seen, RestrictedWords unsafe, EventOrder order) {
 
   private static final String RESPONSE = "Response or outcome";
+  private static final int EVENT_COLUMN = 2;
 
   /** The columns that never become a note below the event. */
   private static final Set<String> UNNOTED =
@@ -92,6 +93,28 @@ public record PaperChronology(
       }
     }
     return table(name, events, lines);
+  }
+
+  /** Joins an incident and a death on the same day into one row, which has the words of both. */
+  public static Passage.Table withMarksJoined(Passage.Table table) {
+    List<TableLayout.Row> rows = new ArrayList<>();
+    for (TableLayout.Row row : table.layout().rows()) {
+      TableLayout.Row above = rows.isEmpty() ? null : rows.get(rows.size() - 1);
+      if (above != null
+          && above.isMarked()
+          && row.isMarked()
+          && above.cells().get(0).equals(row.cells().get(0))) {
+        List<TableLayout.Cell> cells = new ArrayList<>(above.cells());
+        cells.set(
+            EVENT_COLUMN,
+            TableLayout.Cell.bold(
+                cells.get(EVENT_COLUMN).text() + ". " + row.cells().get(EVENT_COLUMN).text()));
+        rows.set(rows.size() - 1, new TableLayout.Row(above.kind(), cells));
+      } else {
+        rows.add(row);
+      }
+    }
+    return Passage.Table.of(table.name(), table.layout().columns(), rows);
   }
 
   private static Line noting(Line line, String mark) {

@@ -3,8 +3,11 @@ package org.candour.application.meetings.packs;
 import static org.candour.application.meetings.packs.ChronologyTable.with;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -79,7 +82,21 @@ record MergedChronology(PackReviewSnapshot of) {
                     paper.paper().id(),
                     paper.paper().name(),
                     from,
-                    lines(merged).table(paper.paper().name(), of.unsafe())));
+                    lines(merged).table(paper.paper().name(), of.unsafe())))
+        .map(part -> part.with(OnlineDetails.holding(rowCounts(paper.paper(), from))));
+  }
+
+  /** Counts the rows that the reader may see in each of these entries. */
+  private Map<Long, Integer> rowCounts(Paper paper, Set<Long> from) {
+    Map<Long, Integer> counts = new HashMap<>();
+    for (KnownEntry known : Journal.of(of.view().history()).asOf(of.made()).active().toList()) {
+      if (from.contains(known.sequence()) && known.event() instanceof StepDone done) {
+        paper
+            .mergedField(of.review().type())
+            .ifPresent(field -> counts.put(known.sequence(), rows(done, field).rows().size()));
+      }
+    }
+    return counts;
   }
 
   private ChronologyTable lines(MergedTable merged) {
@@ -100,6 +117,7 @@ record MergedChronology(PackReviewSnapshot of) {
   private Stream<PackedPart> chronology() {
     List<ChronologyEvent> entries = new ArrayList<>();
     Set<Long> from = new TreeSet<>();
+    Map<Long, Integer> counts = new HashMap<>();
     RestrictedContent restricted = RestrictedContent.in(of.view().history());
     RepeatedRows repeats = new RepeatedRows();
     boolean withheld = false;
@@ -113,6 +131,7 @@ record MergedChronology(PackReviewSnapshot of) {
           Value.Rows rows = rows(done, field);
           withheld |= marked && rows.rows().isEmpty();
           if (!of.takenBack().contains(known.sequence())) {
+            counts.merge(known.sequence(), rows.rows().size(), Integer::sum);
             String agency = done.agency().orElse("");
             String name =
                 done.agency().map(of::agency).orElse("") + (marked ? RestrictedContent.LABEL : "");
@@ -127,9 +146,20 @@ record MergedChronology(PackReviewSnapshot of) {
       return Stream.empty();
     }
     return Stream.of(
-        chronology(entries, from, withheld, EventOrder.BY_TIME),
-        chronology(entries, from, withheld, EventOrder.BY_LEADING_FIGURES)
-            .usedAs(PackedPart.Use.LEFT_OUT));
+            chronology(entries, from, withheld, EventOrder.BY_TIME),
+            chronology(entries, from, withheld, EventOrder.BY_LEADING_FIGURES)
+                .usedAs(PackedPart.Use.LEFT_OUT))
+        .map(part -> part.with(new OnlineDetails(OptionalLong.empty(), counts, onScreen(part))));
+  }
+
+  private static List<Passage> onScreen(PackedPart chronology) {
+    return chronology.passages().stream()
+        .map(
+            passage ->
+                passage instanceof Passage.Table table
+                    ? PaperChronology.withMarksJoined(table)
+                    : passage)
+        .toList();
   }
 
   private PackedPart chronology(

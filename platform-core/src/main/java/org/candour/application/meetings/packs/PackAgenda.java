@@ -138,7 +138,10 @@ record PackAgenda(PackParts papers, List<Place> places, boolean onScreen) {
             case FILE ->
                 new Entry(
                     "Attachment: " + part.title(),
-                    (replaces(index) + " " + difference(places.get(index))).strip(),
+                    (onScreen
+                            ? part.fromOnScreen() + ". " + replaces(index)
+                            : replaces(index) + " " + difference(places.get(index)))
+                        .strip(),
                     index);
             case RECORD, GENOGRAM, CHRONOLOGY, COMMENT ->
                 new Entry(papers.pageTitle(part), "", index);
@@ -170,11 +173,8 @@ record PackAgenda(PackParts papers, List<Place> places, boolean onScreen) {
     return papers.content().replaces().getOrDefault(part(index).key(), "");
   }
 
-  /** On the web page, a file's own section says how the PDF differs from the file. */
-  private String difference(Place place) {
-    if (onScreen) {
-      return "";
-    }
+  /** Is only printed. On the web page, a file's own section says how the PDF differs from it. */
+  private static String difference(Place place) {
     return place
         .unfit()
         .map(why -> "Not printed. " + why.displayText() + " Open it from the pack online.")

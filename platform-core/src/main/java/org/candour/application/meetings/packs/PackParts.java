@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.document.write.pdf.Booklet.Place;
 import org.candour.document.write.pdf.Passage;
+import org.candour.domain.rule.Plural;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.proof.ByteString;
 
@@ -128,6 +129,37 @@ record PackParts(PackContent content, List<String> keys, Map<String, PackedPart>
         .flatMap(review -> review.summary().stream())
         .flatMap(summary -> summary.passages(pages).stream())
         .toList();
+  }
+
+  /** Returns a part's text for the web page, which refers to no printed page. */
+  List<Passage> onScreen(PackedPart part) {
+    return part.online().passages().isEmpty()
+        ? passages(part, List.of())
+        : part.online().passages();
+  }
+
+  /** Returns the other parts that hold a return's events and files, if the user may read them. */
+  List<PackView.Enclosure> enclosures(PackedPart sent) {
+    List<PackView.Enclosure> found = new ArrayList<>();
+    for (int index = 0; sent.online().entry().isPresent() && index < keys.size(); index++) {
+      PackedPart other = visible.get(keys.get(index));
+      if (other != null && other.caseId().equals(sent.caseId())) {
+        int count = other.online().holds().getOrDefault(sent.online().entry().getAsLong(), 0);
+        if (count > 0) {
+          found.add(new PackView.Enclosure(index, describe(other, count)));
+        }
+      }
+    }
+    return found;
+  }
+
+  private static String describe(PackedPart part, int count) {
+    if (part.file().isPresent()) {
+      return part.title();
+    }
+    return part.kind() == PackedPart.Kind.CHRONOLOGY
+        ? Plural.count(count, "event") + " in the merged chronology"
+        : Plural.count(count, "entry", "entries") + " in “" + part.title() + "”";
   }
 
   /** Returns the hidden addresses of a file's case or, for a meeting's own file, of every case. */

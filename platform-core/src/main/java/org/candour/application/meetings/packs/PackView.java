@@ -68,6 +68,13 @@ public record PackView(
   }
 
   /**
+   * Another part that holds some of a return: one of its files, or its events.
+   *
+   * @param part its index among the pack's parts
+   */
+  public record Enclosure(int part, String text) {}
+
+  /**
    * One part of a pack.
    *
    * @param key the key under which a note on it is stored
@@ -76,6 +83,8 @@ public record PackView(
    * @param partly whether some of it is withheld from the viewer
    * @param caseReference its case; empty for a part of the meeting itself
    * @param onScreen its passages for the web page, on which a summary refers to no printed page
+   * @param fromOnScreen its author and date for the web page, which names every file's sender
+   * @param enclosures where the rest of it is, if it is a return or a reply
    * @param note the viewer's private note on it
    */
   public record Part(
@@ -89,11 +98,14 @@ public record PackView(
       String from,
       List<Passage> passages,
       List<Passage> onScreen,
+      String fromOnScreen,
+      List<Enclosure> enclosures,
       Optional<FileView> file,
       String note) {
     public Part {
       passages = List.copyOf(passages);
       onScreen = List.copyOf(onScreen);
+      enclosures = List.copyOf(enclosures);
     }
 
     public boolean isAgenda() {

@@ -16,7 +16,6 @@ import org.candour.application.meetings.business.BusinessViewBuilder;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.write.pdf.Booklet.Place;
-import org.candour.document.write.pdf.Passage;
 import org.candour.domain.tenancy.PersonNames;
 
 /** Builds a user's view of one pack. */
@@ -176,17 +175,14 @@ record PackViewBuilder(
                           part.kind() == PackedPart.Kind.AGENDA
                               ? List.of(new PackAgenda(papers, places).table())
                               : papers.passages(part, places)))
-              .map(part -> shown(place, part, papers.passages(part, List.of()), notes))
+              .map(part -> shown(place, part, papers, notes))
               .orElseGet(() -> withheldPart(place)));
     }
     return parts;
   }
 
   private Part shown(
-      Place place,
-      PackedPart part,
-      List<Passage> onScreen,
-      Map<String, Map<String, String>> notes) {
+      Place place, PackedPart part, PackParts papers, Map<String, Map<String, String>> notes) {
     return new Part(
         part.key(),
         part.file().isEmpty() && place.pages() == 0
@@ -199,7 +195,9 @@ record PackViewBuilder(
         part.title(),
         part.from(),
         part.passages(),
-        onScreen,
+        papers.onScreen(part),
+        part.fromOnScreen(),
+        papers.enclosures(part),
         part.file(),
         part.caseId().isEmpty()
             ? ""
@@ -218,6 +216,8 @@ record PackViewBuilder(
         "",
         "",
         List.of(),
+        List.of(),
+        "",
         List.of(),
         Optional.empty(),
         "");

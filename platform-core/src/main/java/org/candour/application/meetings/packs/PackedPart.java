@@ -31,7 +31,8 @@ record PackedPart(
     Optional<FileView> file,
     Use use,
     Kind kind,
-    String item) {
+    String item,
+    OnlineDetails online) {
 
   /** What a part is, in the order that a review's parts are printed. */
   enum Kind {
@@ -101,7 +102,8 @@ record PackedPart(
         file,
         Use.PRINTED,
         file.isPresent() ? Kind.FILE : Kind.PAPER,
-        "");
+        "",
+        OnlineDetails.NONE);
   }
 
   static String compiled(List<Passage> passages) {
@@ -110,21 +112,34 @@ record PackedPart(
 
   PackedPart usedAs(Use other) {
     return new PackedPart(
-        key, caseId, group, title, from, variant, passages, file, other, kind, item);
+        key, caseId, group, title, from, variant, passages, file, other, kind, item, online);
   }
 
   PackedPart as(Kind other) {
     return new PackedPart(
-        key, caseId, group, title, from, variant, passages, file, use, other, item);
+        key, caseId, group, title, from, variant, passages, file, use, other, item, online);
   }
 
   PackedPart under(String other) {
     return new PackedPart(
-        key, caseId, group, title, from, variant, passages, file, use, kind, other);
+        key, caseId, group, title, from, variant, passages, file, use, kind, other, online);
   }
 
   PackedPart with(List<Passage> other) {
-    return new PackedPart(key, caseId, group, title, from, variant, other, file, use, kind, item);
+    return new PackedPart(
+        key, caseId, group, title, from, variant, other, file, use, kind, item, online);
+  }
+
+  PackedPart with(OnlineDetails other) {
+    return new PackedPart(
+        key, caseId, group, title, from, variant, passages, file, use, kind, item, other);
+  }
+
+  /** Returns its author and date for the web page, which also names the sender of every file. */
+  String fromOnScreen() {
+    return file.filter(attached -> attached.agency().isEmpty())
+        .map(FileView::provenance)
+        .orElse(from);
   }
 
   boolean isWithdrawn() {

@@ -56,6 +56,7 @@ record ReplyParts(PackReviewSnapshot snapshot) {
             "Received " + day,
             withdrawn ? PackedPart.WITHDRAWN : variant,
             passages)
-        .as(PackedPart.Kind.RETURN);
+        .as(PackedPart.Kind.RETURN)
+        .with(withdrawn ? OnlineDetails.NONE : OnlineDetails.ofEntry(sequence, List.of()));
   }
 }

@@ -78,8 +78,8 @@ record ReviewPartsBuilder(
     parts.addAll(new ReplyParts(snapshot).all());
     new MergedChronology(snapshot).all().forEach(parts::add);
     Set<Long> transcribed = transcribedOriginals();
-    PackChoices choices =
-        new PackChoices(Journal.of(snapshot.view().history()).asOf(snapshot.made()));
+    Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
+    PackChoices choices = new PackChoices(journal);
     files.stream()
         .filter(
             file ->
@@ -89,6 +89,7 @@ record ReviewPartsBuilder(
                     .isEmpty())
         .flatMap(file -> file(file).stream())
         .filter(part -> !choices.leavesOut(part.file().orElseThrow().sequence()))
+        .map(part -> part.with(new FileOwners(journal).of(part.file().orElseThrow())))
         .map(
             part ->
                 transcribed.contains(part.file().orElseThrow().sequence())
@@ -247,10 +248,8 @@ record ReviewPartsBuilder(
             answered(source, true), answered(source, false).usedAs(PackedPart.Use.LEFT_OUT));
   }
 
-  private PackedPart answered(PaperSource source, boolean wholeReferral) {
+  private List<Passage> passages(PaperSource source, boolean wholeReferral, boolean printed) {
     boolean withdrawn = snapshot.takenBack().contains(source.sequence());
-    boolean corrected = snapshot.corrected().containsKey(source.sequence());
-    String since = corrected ? ", since corrected" : "";
     List<Passage> passages = new ArrayList<>();
     List<Row> rows = new ArrayList<>();
     if (withdrawn) {
@@ -261,20 +260,30 @@ record ReviewPartsBuilder(
           new ReferralPassages(snapshot.subjects().meanings(), snapshot.unsafe())
               .of(source.referral().orElseThrow()));
     } else {
-      rows.addAll(answers(source));
+      rows.addAll(answers(source, printed));
     }
-    boolean withheld = !withdrawn && hasWithheldAnswers(source);
-    if (withheld) {
+    if (!withdrawn && hasWithheldAnswers(source)) {
       rows.add(remark(WITHHELD));
     }
-    PackedPart.Kind kind = kind(source);
     if (!rows.isEmpty()) {
       passages.add(
-          kind == PackedPart.Kind.REFERRAL
+          kind(source) == PackedPart.Kind.REFERRAL
               ? new Passage.Labelled(rows)
               : new Passage.Labelled(
-                  heading(source), LondonTime.shorten(day(source)) + since, rows));
+                  heading(source), LondonTime.shorten(day(source)) + since(source), rows));
     }
+    return passages;
+  }
+
+  private String since(PaperSource source) {
+    return snapshot.corrected().containsKey(source.sequence()) ? ", since corrected" : "";
+  }
+
+  private PackedPart answered(PaperSource source, boolean wholeReferral) {
+    boolean withdrawn = snapshot.takenBack().contains(source.sequence());
+    boolean corrected = snapshot.corrected().containsKey(source.sequence());
+    boolean withheld = !withdrawn && hasWithheldAnswers(source);
+    List<Passage> passages = passages(source, wholeReferral, true);
     // The policy may hide further answers from some readers of a return that is partly withheld.
     boolean compiled =
         withheld
@@ -289,13 +298,21 @@ record ReviewPartsBuilder(
                     + (corrected ? "." + snapshot.corrected().get(source.sequence()) : "")
                     + (wholeReferral ? PackedPart.WHOLE : ""),
                 title(source),
-                from(source) + since,
+                from(source) + since(source),
                 withdrawn ? PackedPart.WITHDRAWN : compiled ? PackedPart.compiled(passages) : "",
                 passages)
-            .as(kind);
+            .as(kind(source))
+            .with(withdrawn || source.referral().isPresent() ? OnlineDetails.NONE : online(source));
     return isNilReturn(source) && source.lines().isEmpty() && !withheld
         ? part.usedAs(PackedPart.Use.MENTIONED)
         : part;
+  }
+
+  /** Only a return that is all in its file refers to a printed page. */
+  private OnlineDetails online(PaperSource source) {
+    boolean differs = !blanksOfUpload(source, true).equals(blanksOfUpload(source, false));
+    return OnlineDetails.ofEntry(
+        source.sequence(), differs ? passages(source, false, false) : List.of());
   }
 
   private PackedPart.Kind kind(PaperSource source) {
@@ -307,7 +324,7 @@ record ReviewPartsBuilder(
         : PackedPart.Kind.RECORD;
   }
 
-  private List<Row> answers(PaperSource source) {
+  private List<Row> answers(PaperSource source, boolean printed) {
     List<Row> rows = new ArrayList<>();
     for (PaperSource.Line line : source.lines()) {
       // The events themselves are in the merged chronology.
@@ -320,7 +337,7 @@ record ReviewPartsBuilder(
                 FittedTables.in(AnswerPassages.of(snapshot.unsafe().withholdFrom(line.text())))));
       }
     }
-    rows.addAll(blanksOfUpload(source));
+    rows.addAll(blanksOfUpload(source, printed));
     if (rows.isEmpty() && !source.lines().isEmpty()) {
       rows.add(remark("Its events are in the chronology."));
     }
@@ -380,7 +397,7 @@ record ReviewPartsBuilder(
   }
 
   /** Says what an uploaded return left unanswered, or that it is all in its file. */
-  private List<Row> blanksOfUpload(PaperSource source) {
+  private List<Row> blanksOfUpload(PaperSource source, boolean printed) {
     Journal journal = Journal.of(snapshot.view().history()).asOf(snapshot.made());
     if (snapshot.view().redacted().contains(source.sequence())
         || !(journal.find(source.sequence()).map(KnownEntry::event).orElse(null)
@@ -390,14 +407,14 @@ record ReviewPartsBuilder(
     }
     Step step = snapshot.review().type().step(source.step()).orElseThrow();
     return UploadedReturn.isFileOnly(sent, step)
-        ? List.of(remark(sentAsFile(UploadedReturn.of(sent, journal).orElseThrow())))
+        ? List.of(remark(sentAsFile(UploadedReturn.of(sent, journal).orElseThrow(), printed)))
         : UploadedReturn.unanswered(sent, step).stream()
             .map(field -> Row.asked(field.label(), new Passage.Words(UploadedReturn.NOT_ANSWERED)))
             .toList();
   }
 
   /** Names the file only if this copy has it. */
-  private String sentAsFile(ReturnEvent.ReturnUploaded upload) {
+  private String sentAsFile(ReturnEvent.ReturnUploaded upload, boolean printed) {
     return files.stream()
         .flatMap(file -> file(file).stream())
         .filter(part -> part.file().orElseThrow().sequence() == upload.file())
@@ -406,7 +423,8 @@ record ReviewPartsBuilder(
             part ->
                 "This return was sent as the file “"
                     + part.title()
-                    + "”. Page 1 says where to find it.")
+                    + "”."
+                    + (printed ? " Page 1 says where to find it." : ""))
         .orElse("This return was sent as a file.");
   }
 

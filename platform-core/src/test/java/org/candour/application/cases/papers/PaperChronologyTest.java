@@ -136,6 +136,29 @@ class PaperChronologyTest {
   }
 
   @Test
+  void joins_an_incident_and_a_death_only_if_they_share_a_day() {
+    assertThat(joined("2026-12-30")).containsExactly("A visit.", "The incident. Ion Reed died");
+    assertThat(joined("2026-12-31")).containsExactly("A visit.", "The incident", "Ion Reed died");
+  }
+
+  private static List<String> joined(String diedOn) {
+    SubjectView died =
+        subject(
+            Map.of(
+                "who",
+                text("Ion Reed"),
+                "when",
+                day("2026-12-30"),
+                "lost",
+                YES,
+                "until",
+                day(diedOn)));
+    Passage.Table table =
+        about(died).withNotes("Events", List.of(event("Police", "2026-12-30", "")));
+    return PaperChronology.withMarksJoined(table).rows().stream().map(row -> row.get(2)).toList();
+  }
+
+  @Test
   void compares_agencies_on_one_day_and_withholds_restricted_words_from_notes() {
     Passage.Table table =
         about(subject(Map.of()))

@@ -170,10 +170,17 @@ class ReturnUploadTest {
       return returns.find(at.review(), at.step(), at.agency()).flatMap(returns::read).orElseThrow();
     }
 
+    PackTarget packTarget() {
+      return new PackTarget.OfReview(at.reference(), at.review());
+    }
+
+    PackService packs() {
+      return new PackService(panel.db().store(), cache(), panel::now, FILES, new PackWorkTrigger());
+    }
+
     String pack(String person) throws IOException {
-      PackTarget target = new PackTarget.OfReview(at.reference(), at.review());
-      PackService packs =
-          new PackService(panel.db().store(), cache(), panel::now, FILES, new PackWorkTrigger());
+      PackTarget target = packTarget();
+      PackService packs = packs();
       done(packs.make(panel.user(person), target));
       new PackPdfGenerator(panel.db().store(), cache(), panel::now, FILES, new PackWorkTrigger())
           .run("node", true);
@@ -218,7 +225,22 @@ class ReturnUploadTest {
     Asked asked = Asked.on(db, PathwayFixtures.withCompulsoryNote(false));
     done(asked.save(asked.uploadLetter("manager")));
 
-    assertThat(asked.pack("manager")).contains("This return was sent as the file “Letter.txt”.");
+    assertThat(asked.pack("manager"))
+        .contains("This return was sent as the file “Letter.txt”.", "Page 1 says");
+    assertThat(
+            asked
+                .packs()
+                .view(asked.panel().user("manager"), asked.packTarget(), 1)
+                .orElseThrow()
+                .parts())
+        .filteredOn(part -> part.title().equals("Return from Northshire Council"))
+        .singleElement()
+        .satisfies(part -> assertThat(part.passages().toString()).contains("Page 1 says"))
+        .satisfies(
+            part ->
+                assertThat(part.onScreen().toString())
+                    .contains("“Letter.txt”.")
+                    .doesNotContain("Page 1"));
   }
 
   @Test

@@ -69,6 +69,7 @@ public record PackPage(
    * @param remarks how the printed pages of an attached file differ from it
    * @param replacedBy names the version in a later pack; empty if there is none
    * @param notable whether the user can keep a private note on it
+   * @param enclosures links to the sections that hold a return's events and files
    */
   public record Section(
       int number,
@@ -85,7 +86,8 @@ public record PackPage(
       String replacedBy,
       boolean notable,
       String note,
-      List<PassageView> passages) {}
+      List<PassageView> passages,
+      List<Link> enclosures) {}
 
   /** The progress page, if it is asked for and the PDF is still being built; otherwise the pack. */
   static PackPage of(PackView view, PackPageLayout layout, boolean progress, boolean unsent) {
@@ -168,7 +170,7 @@ public record PackPage(
         part.key(),
         anchor,
         part.shown() ? part.title() : "Paper not available",
-        part.from(),
+        part.fromOnScreen(),
         alone || part.isSummary() || !part.note().isEmpty(),
         part.shown(),
         part.partly(),
@@ -178,7 +180,10 @@ public record PackPage(
         replacedBy,
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
-        PassageView.of(part.onScreen().stream().map(PackPage::withoutHeading).toList()));
+        PassageView.of(part.onScreen().stream().map(PackPage::withoutHeading).toList()),
+        part.enclosures().stream()
+            .map(other -> Link.to(other.text(), "#part-" + (other.part() + 1)))
+            .toList());
   }
 
   /** Returns the download URL of the original file in its case or meeting. */

@@ -87,6 +87,8 @@ class PackPageTest {
         "",
         List.of(new Passage.Words("See page 9.")),
         List.of(passages),
+        "",
+        List.of(),
         Optional.empty(),
         shown ? "Ask <i> why." : "");
   }
