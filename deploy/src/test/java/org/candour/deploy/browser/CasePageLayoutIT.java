@@ -96,4 +96,14 @@ class CasePageLayoutIT extends AbstractPageSweep {
   private double top(String selector) {
     return page.locator(selector).boundingBox().y;
   }
+
+  @Test
+  void leaves_no_gap_in_the_side_column_beside_the_clock() {
+    page.navigate(demoCase(signedIn("mk-together", "Grace Adeyemi"), "Raymond Tolley"));
+    var note = page.locator("#where-we-are").boundingBox();
+
+    assertThat(page.locator("main h2").all())
+        .map(Locator::boundingBox)
+        .anyMatch(box -> box.x >= note.x && box.y > note.y && box.y < note.y + note.height + 50);
+  }
 }
