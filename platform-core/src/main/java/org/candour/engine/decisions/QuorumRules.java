@@ -17,6 +17,8 @@ import org.candour.domain.rule.Reason;
  * whatever the quorum or the rule's enforcement level.
  */
 public record QuorumRules(Constitution constitution) {
+  /** The remedy when some members are present, but too few. */
+  public static final String ADD_MEMBERS = "Add the missing members or rebook the meeting.";
 
   /** The quorum verdict, with the refusal to use if the meeting is inquorate. */
   public record QuorumResult(QuorumVerdict verdict, Reason reason) {}
@@ -35,7 +37,7 @@ public record QuorumRules(Constitution constitution) {
             Optional.of(
                 nobody
                     ? "Record attendance, or enter a time when members were present."
-                    : "Add the missing members or rebook the meeting."),
+                    : ADD_MEMBERS),
             constitution.quorumRule().map(rule -> nobody ? rule.at(Enforcement.REFUSE) : rule),
             Optional.of("attendance"));
     return new QuorumResult(verdict, reason);

@@ -1,9 +1,11 @@
 package org.candour.web.common;
 
 import java.util.List;
+import java.util.Optional;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.engine.decisions.QuorumRules;
 
 /**
  * View model for a reason: the problem, the remedy, and the rule with its citation in the
@@ -33,9 +35,12 @@ public record ReasonView(
   }
 
   public static ReasonView of(Reason reason) {
+    Optional<String> inquorate = QuorumWording.of(reason);
     return new ReasonView(
-        reason.message(),
-        remedy(reason),
+        inquorate.orElse(reason.message()),
+        inquorate.isPresent() && reason.remedy().filter(QuorumRules.ADD_MEMBERS::equals).isPresent()
+            ? QuorumWording.REMEDY
+            : remedy(reason),
         reason.rule().map(r -> r.id().value()).orElse(""),
         reason.rule().map(r -> r.cites().displayText()).orElse(""),
         reason.rule().flatMap(Rule::assumed).orElse(""),

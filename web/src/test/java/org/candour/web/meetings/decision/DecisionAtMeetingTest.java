@@ -5,9 +5,11 @@ import static org.candour.web.TestPageRenderer.inOrder;
 
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.common.command.AgendaCommand;
@@ -43,6 +45,8 @@ import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormView;
 import org.candour.web.common.form.Question;
 import org.candour.web.meetings.sitting.MeetingPages;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,7 +257,42 @@ class DecisionAtMeetingTest {
     assertThat(inquorate.checkQuorum(FormData.empty()))
         .extracting(error -> error.reason().rule())
         .containsExactly("DU-C-01");
+    assertThat(inquorate.checkQuorum(FormData.empty()).get(0).reason())
+        .satisfies(
+            reason ->
+                assertThat(reason.message())
+                    .startsWith(
+                        "Rapid Review meeting is not quorate. There is no representative from")
+                    .doesNotContain(":"))
+        .satisfies(reason -> assertThat(reason.remedy()).doesNotContain("members"));
     assertThat(form().checkQuorum(FormData.empty())).as("where none is set").isEmpty();
+  }
+
+  @Test
+  void says_once_that_it_was_refused_for_its_quorum_and_folds_four_things_at_most() {
+    Framework policy = BundledFrameworks.framework(new PartnershipId("dudley"));
+    CasePageFixture dudley =
+        CasePageFixture.of(policy, policy.pathway("child-rapid-review").orElseThrow())
+            .orElseThrow()
+            .advance();
+    MeetingView held =
+        dudley.meeting((Step.Decision) dudley.type.step("rapid-review").orElseThrow());
+    Instant now = CasePageFixture.NOW;
+    List<FieldError> errors =
+        DecisionForm.of(held, held.status().items().get(0), dudley.view(), now)
+            .orElseThrow()
+            .checkQuorum(FormData.empty());
+
+    Element before =
+        Jsoup.parse(MeetingPages.html(dudley, held, now, FormData.empty())).expectFirst("main");
+    Element after =
+        Jsoup.parse(MeetingPages.refused(dudley, held, now, errors)).expectFirst("main");
+
+    assertThat(before.text()).contains("Not quorate for item 1", "DU-C-01", "Report what happened");
+    assertThat(before.select(".cd-meeting details")).hasSizeLessThanOrEqualTo(4);
+    assertThat(after.text().toLowerCase(Locale.ROOT))
+        .containsOnlyOnce("not quorate")
+        .contains("not present");
   }
 
   @Test

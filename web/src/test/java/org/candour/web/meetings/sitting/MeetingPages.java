@@ -14,6 +14,7 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.CasePageFixture;
 import org.candour.web.RecordCopy;
 import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.FormFlow;
 import org.candour.web.common.form.FormView;
@@ -40,6 +41,22 @@ public final class MeetingPages {
             .map(form -> form.model(new FormView(data, List.of(), "")));
     return html(
         MeetingScreen.of(view, Optional.empty(), "", now), data, decision, Optional.empty(), pack);
+  }
+
+  /** Renders it with its first case open, once the decision has been refused for these reasons. */
+  public static String refused(
+      CasePageFixture scenes, MeetingView view, Instant now, List<FieldError> errors) {
+    FormData data = FormData.empty();
+    Optional<DecisionPage> decision =
+        DecisionForm.of(view, view.status().items().get(0), scenes.view(), now)
+            .map(form -> form.model(new FormView(data, errors, "")));
+    MeetingScreen screen = MeetingScreen.of(view, Optional.empty(), "", now);
+    FormFlow page =
+        flowOf(
+            "meetings/meeting.vm",
+            new MeetingPageFactory(screen, PackStatus.NONE, "")
+                .page(data, "", decision, Optional.empty()));
+    return TestPageRenderer.html(page.reject(data, errors));
   }
 
   /** Renders it with an item of ordinary business open. */
