@@ -95,7 +95,7 @@ class ExceptionPagesTest {
 
     assertThat(overview(unit))
         .containsSubsequence(
-            "1 review has new exceptions", "MK-2026-0001", "working days late", "Due 12 June");
+            "1 review has new exceptions", "MK-2026-0001", "working days late", "Due 12 Jun,");
   }
 
   @Test

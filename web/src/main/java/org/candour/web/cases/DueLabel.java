@@ -25,6 +25,7 @@ import org.candour.engine.tasks.TaskNeeds;
 public record DueLabel(String text, String urgency) {
 
   public static final DueLabel NOTHING_DUE = new DueLabel("Nothing due", "");
+  public static final DueLabel UNDATED = new DueLabel("No due date", "");
 
   public static DueLabel plain(String text) {
     return new DueLabel(text, "");
@@ -87,7 +88,7 @@ public record DueLabel(String text, String urgency) {
     LocalDate day = LondonTime.lastDay(need.before());
     String when = CaseDates.brief(day, today);
     if (need.tasks() == 0) {
-      return new DueLabel("Needed by " + when, "");
+      return neededBy(day, today);
     }
     String near = day.equals(today) ? "today" : "tomorrow";
     return new DueLabel(
@@ -96,6 +97,11 @@ public record DueLabel(String text, String urgency) {
             + " due "
             + (day.equals(today) || day.equals(today.plusDays(1)) ? near : when),
         "");
+  }
+
+  /** Says by when other work needs a task that has no due date. */
+  public static DueLabel neededBy(LocalDate day, LocalDate today) {
+    return plain("Needed by " + CaseDates.brief(day, today));
   }
 
   /** Describes a step's deadline, giving any lateness in the unit of its limit. */
@@ -114,7 +120,7 @@ public record DueLabel(String text, String urgency) {
       case OPEN, OVERDUE ->
           due.dueBefore()
               .map(at -> of(at, due.target(), due.lateAt(new AtInstant(now)), now))
-              .orElse(plain("No due date"));
+              .orElse(UNDATED);
     };
   }
 
@@ -133,14 +139,22 @@ public record DueLabel(String text, String urgency) {
    */
   public static DueLabel of(
       Instant dueBefore, boolean target, Optional<String> lateBy, Instant now) {
-    if (DueDates.hasPassed(dueBefore, now)) {
-      return new DueLabel(Lateness.label(lateBy, target), target ? "soon" : "late");
-    }
-    LocalDate today = LondonTime.dayOf(now);
-    LocalDate day = LondonTime.lastDay(dueBefore);
-    if (day.isAfter(today.plusDays(1))) {
-      return new DueLabel("Due " + CaseDates.brief(day, today), "");
-    }
-    return new DueLabel(day.equals(today) ? "Due today" : "Due tomorrow", "soon");
+    return DueDates.hasPassed(dueBefore, now)
+        ? passed(target, lateBy)
+        : ahead(LondonTime.lastDay(dueBefore), LondonTime.dayOf(now));
+  }
+
+  /** Describes a due day. One that has passed without being overdue was only a target. */
+  public static DueLabel of(
+      LocalDate day, boolean overdue, Optional<String> lateBy, LocalDate today) {
+    return overdue || DueDates.hasPassed(day, today) ? passed(!overdue, lateBy) : ahead(day, today);
+  }
+
+  private static DueLabel passed(boolean target, Optional<String> lateBy) {
+    return new DueLabel(Lateness.label(lateBy, target), target ? "soon" : "late");
+  }
+
+  private static DueLabel ahead(LocalDate day, LocalDate today) {
+    return new DueLabel(CaseDates.due(day, today), day.isAfter(today.plusDays(1)) ? "" : "soon");
   }
 }

@@ -200,6 +200,10 @@ class AgencyQuestionTest {
         .anyMatch(subject -> subject.startsWith("Overdue"));
     assertThat(seenBy(REVIEWER).mostUrgent("tvp").map(AgencyQuestion::status))
         .contains(Status.LATE);
+    assertThat(
+            QuestionCard.of(seenBy(REVIEWER), seenBy(REVIEWER).find(id).orElseThrow()).toString())
+        .containsPattern("\\d days? overdue")
+        .containsPattern("Was due \\d+ Jun\\b");
     assertThat(demo.casework.waiting().list(MANAGER, false, 1).orElseThrow().page().rows())
         .anyMatch(item -> item.row().overdue() && item.task().kind() == Task.Kind.ANSWER_QUESTION);
     done(attempt(REVIEWER, new ChaseQuestion(id)));

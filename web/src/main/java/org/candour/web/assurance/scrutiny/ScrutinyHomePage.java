@@ -19,8 +19,6 @@ import org.candour.application.reporting.figures.PolicyWords;
 import org.candour.application.reporting.late.LateCounts;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
-import org.candour.domain.time.DueDates;
-import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.DueLabel;
 import org.candour.web.common.Link;
@@ -76,7 +74,7 @@ public record ScrutinyHomePage(
             workspaces.size(), "Your scrutiny", "Your " + workspaces.size() + " partnerships"),
         overdue.isEmpty() ? "" : "You have overdue work in " + Sentence.and(overdue) + ".",
         workspaces.stream()
-            .flatMap(workspace -> casesLeft(workspace).stream())
+            .flatMap(workspace -> casesLeft(workspace, today).stream())
             .findFirst()
             .orElse("You have no cases waiting to be audited."),
         workspaces.stream()
@@ -95,7 +93,7 @@ public record ScrutinyHomePage(
     return workspace.caller().framework().name();
   }
 
-  private static Optional<String> casesLeft(ScrutinyWorkspace workspace) {
+  private static Optional<String> casesLeft(ScrutinyWorkspace workspace, LocalDate today) {
     for (ScrutinyAuditView audit : workspace.audits()) {
       long remaining = audit.work().map(work -> work.total() - work.completed()).orElse(0L);
       if (audit.canEdit() && remaining > 0) {
@@ -104,19 +102,20 @@ public record ScrutinyHomePage(
                 + Plural.count(remaining, "case")
                 + " left to audit in "
                 + name(workspace)
-                + dueBy(workspace, audit)
+                + dueBy(workspace, audit, today)
                 + ".");
       }
     }
     return Optional.empty();
   }
 
-  private static String dueBy(ScrutinyWorkspace workspace, ScrutinyAuditView audit) {
+  private static String dueBy(
+      ScrutinyWorkspace workspace, ScrutinyAuditView audit, LocalDate today) {
     return workspace.tasks().stream()
         .filter(task -> task.target().equals(audit.reference()))
         .flatMap(task -> task.due().stream())
         .findFirst()
-        .map(day -> ", due by " + LondonTime.format(day))
+        .map(day -> ", due by " + CaseDates.inSentence(day, today))
         .orElse("");
   }
 
@@ -168,27 +167,16 @@ public record ScrutinyHomePage(
   }
 
   static DueLabel due(ScrutinyWorkspace.Task task, LocalDate today) {
-    boolean soon = task.due().filter(day -> !day.isAfter(today.plusDays(1))).isPresent();
-    return new DueLabel(dueText(task, today), task.overdue() ? "late" : soon ? "soon" : "");
-  }
-
-  private static String dueText(ScrutinyWorkspace.Task task, LocalDate today) {
-    if (task.workingDaysLate() > 0) {
-      return Plural.count(task.workingDaysLate(), "working day") + " overdue";
-    }
     if (task.due().isEmpty()) {
-      return task.neededBy()
-          .map(day -> "Needed by " + CaseDates.brief(day, today))
-          .orElse("No due date");
+      return task.neededBy().map(day -> DueLabel.neededBy(day, today)).orElse(DueLabel.UNDATED);
     }
-    LocalDate day = task.due().get();
-    if (DueDates.hasPassed(day, today)) {
-      return task.overdue() ? "Overdue" : "Past target";
-    }
-    if (day.equals(today.plusDays(1))) {
-      return "Due tomorrow";
-    }
-    return day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today);
+    return DueLabel.of(
+        task.due().get(),
+        task.overdue(),
+        Optional.of(task.workingDaysLate())
+            .filter(days -> days > 0)
+            .map(days -> Plural.count(days, "working day")),
+        today);
   }
 
   private static List<Coming> coming(List<ScrutinyWorkspace> workspaces, LocalDate today) {

@@ -1,6 +1,6 @@
 package org.candour.web.cases.questions;
 
-import java.time.LocalDate;
+import java.time.Instant;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.questions.CaseQuestions;
@@ -15,6 +15,7 @@ import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.ChaseText;
+import org.candour.web.cases.DueLabel;
 import org.candour.web.cases.ReturnUrls;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -22,6 +23,7 @@ import org.candour.web.common.Urls;
 /**
  * View model of a question and its reply.
  *
+ * @param wasDue the due date of an overdue question; otherwise empty
  * @param asked who asked it and when
  * @param text the question, or why the reader does not have it
  * @param replied who replied and when; empty until there is a reply
@@ -31,8 +33,8 @@ import org.candour.web.common.Urls;
 public record QuestionCard(
     String agency,
     String href,
-    String status,
-    String colour,
+    DueLabel status,
+    String wasDue,
     String asked,
     String text,
     String replied,
@@ -42,14 +44,17 @@ public record QuestionCard(
 
   public static QuestionCard of(CaseQuestions questions, AgencyQuestion question) {
     CaseView view = questions.view();
+    Instant now = view.assessment().about();
     boolean restricted = questions.isRestricted(question);
     String withheld =
         restricted ? "The agency has restricted this reply." : "You cannot read this reply.";
     return new QuestionCard(
         FrameworkNames.agency(view.framework(), question.agency()),
         ReturnUrls.question(view, question.id()),
-        status(question, LondonTime.dayOf(view.assessment().about())),
-        colour(question.status()),
+        status(question, now),
+        question.status() == AgencyQuestion.Status.LATE
+            ? "Was due " + CaseDates.brief(question.dueOn(), LondonTime.dayOf(now))
+            : "",
         asked(question, view),
         question.text().orElse("You cannot read this question."),
         question.reply().map(reply -> replied(question, reply, view)).orElse(""),
@@ -58,22 +63,12 @@ public record QuestionCard(
         files(view, question));
   }
 
-  private static String status(AgencyQuestion question, LocalDate today) {
+  private static DueLabel status(AgencyQuestion question, Instant now) {
     return switch (question.status()) {
-      case LATE -> "Overdue since " + CaseDates.brief(question.dueOn(), today);
-      case DUE -> "Due " + CaseDates.brief(question.dueOn(), today);
-      case REPLIED -> "Replied";
-      case LAPSED -> "No reply";
-      case WITHDRAWN -> "Withdrawn";
-    };
-  }
-
-  private static String colour(AgencyQuestion.Status status) {
-    return switch (status) {
-      case LATE -> "red";
-      case DUE -> "blue";
-      case REPLIED -> "green";
-      case LAPSED, WITHDRAWN -> "grey";
+      case LATE, DUE -> DueLabel.of(LondonTime.endOf(question.dueOn()), now);
+      case REPLIED -> DueLabel.done("Replied");
+      case LAPSED -> DueLabel.plain("No reply");
+      case WITHDRAWN -> DueLabel.plain("Withdrawn");
     };
   }
 

@@ -1,11 +1,13 @@
 package org.candour.web.reporting.board;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.PaperBlock;
 import org.candour.application.reporting.board.PaperLayout;
+import org.candour.document.write.pdf.Passage;
 import org.candour.domain.rule.Sentence;
 
 /**
@@ -30,17 +32,29 @@ public record BoardOverviewPage(
 
   public record Count(String label, String text) {}
 
+  /** Returns today's Overview. */
   public static BoardOverviewPage of(BoardOverviewService.Position position) {
-    return of(position, PaperLayout.LAST_12_MONTHS);
+    return of(
+        position,
+        PaperLayout.LAST_12_MONTHS,
+        table -> StatusTables.withBriefDates(table, position.day()));
   }
 
+  /** Returns a board paper, which keeps its own dates because it may be read years later. */
   public static BoardOverviewPage of(BoardOverviewService.Position position, String period) {
+    return of(position, period, UnaryOperator.identity());
+  }
+
+  private static BoardOverviewPage of(
+      BoardOverviewService.Position position,
+      String period,
+      UnaryOperator<Passage.StatusTable> dates) {
     PaperLayout paper = position.paper();
     return new BoardOverviewPage(
         Sentence.day(position.day()),
-        LateTable.of(position.caller(), paper),
+        LateTable.of(position.caller(), paper, dates),
         paper.ofKind(PaperBlock.Kind.DECISIONS).toList(),
-        ExceptionsPart.of(position.caller(), paper),
+        ExceptionsPart.of(position.caller(), paper, dates),
         period,
         paper.figures().stream().map(BoardOverviewPage::card).toList(),
         paper.ofKind(PaperBlock.Kind.METHOD).toList());

@@ -1,6 +1,7 @@
 package org.candour.web.reporting.board;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.board.ExceptionBlocks;
@@ -24,11 +25,12 @@ public record ExceptionsPart(
   /** The reviews whose exceptions are new to the board. */
   public record Named(String headline, Passage.StatusTable table) {}
 
-  static ExceptionsPart of(Caller caller, PaperLayout paper) {
+  static ExceptionsPart of(
+      Caller caller, PaperLayout paper, UnaryOperator<Passage.StatusTable> dates) {
     return new ExceptionsPart(
         paper
             .ofKind(PaperBlock.Kind.EXCEPTIONS)
-            .map(block -> new Named(block.heading(), ExceptionBlocks.table(block)))
+            .map(block -> new Named(block.heading(), dates.apply(ExceptionBlocks.table(block))))
             .toList(),
         paper.ofKind(PaperBlock.Kind.EXCEPTION_KINDS).toList(),
         paper
