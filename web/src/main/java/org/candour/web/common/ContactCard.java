@@ -22,6 +22,17 @@ public record ContactCard(String name, String role, String telephone) {
         .toList();
   }
 
+  /** Returns the card for the contact of some cases, on a page that is not about one case. */
+  public static ContactCard forCases(BusinessUnitContact contact, List<String> references) {
+    return new ContactCard(
+        contact.name(),
+        Sentence.capitalise(contact.role())
+            + ". Your contact for "
+            + Sentence.and(references)
+            + ".",
+        contact.telephone().orElse(""));
+  }
+
   /** Returns the URL that dials the number, without any extension or note that follows it. */
   public String dial() {
     return "tel:"

@@ -134,6 +134,7 @@ record HomeQuery(
         outline
             .map(found -> new LiveReviewQuery(lists, to).worstFirst(found.overdueReviews()))
             .orElse(LiveReviews.NONE);
+    List<OwnCase> cases = isOutsider() ? OwnCase.read(request, lists, first.rows()) : List.of();
     return new HomeToday(
         caller,
         request.now(),
@@ -144,7 +145,8 @@ record HomeQuery(
         reviews,
         meetings,
         meetings.stream().findFirst().map(ahead::details),
-        contact());
+        cases.isEmpty() ? contact() : Optional.empty(),
+        cases);
   }
 
   private LateListQuery.Outline outline() {
@@ -192,10 +194,12 @@ record HomeQuery(
   }
 
   private Optional<BusinessUnitContact> contact() {
+    return isOutsider() ? BusinessUnitContact.find(request, Optional.empty()) : Optional.empty();
+  }
+
+  private boolean isOutsider() {
     PrimaryRole role = request.caller().role();
-    return role == PrimaryRole.AGENCY_CONTACT || role == PrimaryRole.REVIEWER
-        ? BusinessUnitContact.find(request, Optional.empty())
-        : Optional.empty();
+    return role == PrimaryRole.AGENCY_CONTACT || role == PrimaryRole.REVIEWER;
   }
 
   private boolean isNewcomer() {

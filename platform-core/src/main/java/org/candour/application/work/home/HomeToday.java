@@ -17,7 +17,8 @@ import org.candour.application.reporting.late.LateCounts;
  *     what is overdue counted in full
  * @param desk present for the business unit
  * @param meetings the meetings ahead of the groups that they sit on, soonest first
- * @param contact whom an agency contact or reviewer can ring
+ * @param contact whom an agency contact or reviewer can ring if they have no case
+ * @param cases the foremost cases of an agency contact or reviewer
  */
 public record HomeToday(
     Caller caller,
@@ -29,4 +30,5 @@ public record HomeToday(
     LiveReviews reviews,
     List<ListRows.MeetingRow> meetings,
     Optional<HomeView.NextMeeting> nextMeeting,
-    Optional<BusinessUnitContact> contact) {}
+    Optional<BusinessUnitContact> contact,
+    List<OwnCase> cases) {}

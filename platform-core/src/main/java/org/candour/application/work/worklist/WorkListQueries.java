@@ -261,6 +261,13 @@ public record WorkListQueries(RequestContext request) {
         found.size() > maximum);
   }
 
+  /** Returns the references of the caller's newest cases. */
+  public List<String> newestReferences(int most) {
+    return request.tx().cases().newest(partnership(), checkedForExclusions(to()), most).stream()
+        .map(CaseRow::reference)
+        .toList();
+  }
+
   /** The maximum number of changed cases in one response. */
   private static final int MAX_CHANGES = 100;
 

@@ -69,6 +69,7 @@ public record ReturnPage(
    * @param task the name of the task; empty if it is a return
    * @param subject the name and date of birth of the person that the request is about
    * @param people whom to search for, as far as the user may see; none if it is not a return
+   * @param coversFamily whether any of those people is not a subject of the case
    * @param readers who will be able to read the return
    * @param introduced whether the user comes from the page of the request, which need not be
    *     repeated
@@ -81,6 +82,7 @@ public record ReturnPage(
       String task,
       String subject,
       List<PeopleConcerned.Person> people,
+      boolean coversFamily,
       List<String> readers,
       boolean introduced,
       String agency,
@@ -209,6 +211,7 @@ public record ReturnPage(
         view.isReturn() ? "" : view.duty().taskName(),
         view.inCase().family().describeSubjects(),
         view.isReturn() ? PeopleConcerned.of(view.inCase()).everyone() : List.of(),
+        view.isReturn() && !view.inCase().family().nonSubjects().isEmpty(),
         view.readers(),
         view.inCase().isLimited() && view.isReturn() && view.agencyReturn().status().isOwed(),
         view.agencyName(),

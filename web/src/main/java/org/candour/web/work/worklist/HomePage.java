@@ -1,11 +1,19 @@
 package org.candour.web.work.worklist;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.work.home.HomeToday;
+import org.candour.application.work.home.OwnCase;
 import org.candour.application.work.worklist.TaskCounts;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.PartnershipLinks;
@@ -30,6 +38,7 @@ public record HomePage(
     List<DeskSection> desk,
     List<Elsewhere> elsewhere,
     Meetings meetings,
+    List<SentReturn> sent,
     List<ContactCard> contact,
     List<Link> more) {
   private static final int MAX_LATER_MEETINGS = 4;
@@ -42,6 +51,9 @@ public record HomePage(
 
   /** The user's next meeting, if there is one, and those after it. */
   public record Meetings(List<MeetingCard> next, List<LaterMeeting> later) {}
+
+  /** A case in which the user's agency has sent a return. */
+  public record SentReturn(String reference, String href, String day) {}
 
   /** A meeting in a list. */
   public record LaterMeeting(String body, String href, String when) {}
@@ -72,7 +84,8 @@ public record HomePage(
         view.desk().map(desk -> DeskSection.of(view, desk)).stream().toList(),
         elsewhere.isEmpty() ? List.of() : List.of(Elsewhere.of(elsewhere)),
         meetings(view),
-        ContactCard.of(view.contact()),
+        sent(view),
+        contacts(view),
         caller.role() == PrimaryRole.BUSINESS_UNIT
             ? List.of()
             : PartnershipLinks.outsideMenu(caller));
@@ -95,6 +108,36 @@ public record HomePage(
     WorkPage.Tab tab =
         view.desk().map(desk -> WorkPage.Tab.of(desk.whose())).orElse(WorkPage.Tab.MINE);
     return new Tasks(tasks, Link.to(text, base + "/work" + tab.query(ListRows.WorkFilter.Due.ALL)));
+  }
+
+  private static List<SentReturn> sent(HomeToday view) {
+    return view.cases().stream()
+        .flatMap(
+            own ->
+                own.returned().stream()
+                    .map(
+                        day ->
+                            new SentReturn(
+                                own.reference(),
+                                CaseHeader.url(view.caller(), own.reference()),
+                                CaseDates.brief(day, LondonTime.dayOf(view.now())))))
+        .toList();
+  }
+
+  /** Each case has its own contact, so a card says which cases it is for. */
+  private static List<ContactCard> contacts(HomeToday view) {
+    Map<BusinessUnitContact, List<String>> cases = new LinkedHashMap<>();
+    for (OwnCase own : view.cases()) {
+      own.contact()
+          .ifPresent(
+              contact ->
+                  cases.computeIfAbsent(contact, first -> new ArrayList<>()).add(own.reference()));
+    }
+    return cases.isEmpty()
+        ? ContactCard.of(view.contact())
+        : cases.entrySet().stream()
+            .map(each -> ContactCard.forCases(each.getKey(), each.getValue()))
+            .toList();
   }
 
   private static Meetings meetings(HomeToday view) {

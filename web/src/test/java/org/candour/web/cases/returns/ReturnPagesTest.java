@@ -36,6 +36,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.PageEvents;
 import org.candour.web.RecordCopy;
 import org.candour.web.Sample;
 import org.candour.web.StepStatusFixtures;
@@ -446,5 +447,17 @@ class ReturnPagesTest {
                 entry.metadata().happened(),
                 "Done",
                 Optional.empty())));
+  }
+
+  @Test
+  void say_that_a_request_covers_the_family_only_if_there_is_one() {
+    CasePageFixture fixture = CasePageFixture.withStep("kent", "agency-summaries");
+    String covers = "It also covers their";
+    assertThat(render(of(fixture.view()), FormData.empty(), List.of())).doesNotContain(covers);
+
+    fixture.with(PageEvents.relativeAdded("relative-1", "Ann Reed"));
+
+    assertThat(render(of(fixture.view()), FormData.empty(), List.of()))
+        .containsSubsequence(covers, "href=\"#about\"", "id=\"about\"", "Ann Reed");
   }
 }

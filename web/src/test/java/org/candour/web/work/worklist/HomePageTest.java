@@ -107,7 +107,8 @@ class HomePageTest {
         everyCase
             ? Optional.empty()
             : Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
-        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())));
+        Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())),
+        List.of());
   }
 
   private static Desk desk(long overdue, List<ListedTask> national, List<ListedTask> owed) {
