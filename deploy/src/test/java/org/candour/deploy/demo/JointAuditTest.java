@@ -141,10 +141,12 @@ class JointAuditTest {
     JointAuditChoice choice = fixture.choice(NO_ACTION);
     assertThat(choice.partnerships().stream().map(JointAuditChoice.Candidate::eligibility))
         .satisfiesExactly(
-            text -> assertThat(text).isEqualTo("5"),
-            text -> assertThat(text).isEqualTo("4. The other 1 is closed to you or was erased"),
-            text -> assertThat(text).isEqualTo("5"),
+            text -> assertThat(text).isEqualTo("5 cases"),
+            text ->
+                assertThat(text).isEqualTo("4 cases. The other 1 is closed to you or was erased"),
+            text -> assertThat(text).isEqualTo("5 cases"),
             text -> assertThat(text).matches("None\\. All \\d+ were imported"));
+    assertThat(choice.suggestedSize()).isEqualTo(5);
     assertThat(fixture.choice(Optional.empty()).partnerships())
         .noneMatch(JointAuditChoice.Candidate::canChoose);
     assertThat(fixture.joint().choice(IMRAN, ALL, Optional.of("invented"))).isEmpty();

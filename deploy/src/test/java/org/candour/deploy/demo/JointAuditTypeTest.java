@@ -11,7 +11,10 @@ import org.candour.application.assurance.scrutiny.JointDraw;
 import org.candour.application.assurance.scrutiny.JointResult;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.deploy.RenderedPages;
 import org.candour.web.assurance.scrutiny.JointChoicePage;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormView;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +43,25 @@ class JointAuditTypeTest {
         "“" + free.types().get(0).name() + "” is not available");
     assertThat(new JointChoicePage(second, "", Optional.empty()).rows().get(0))
         .satisfies(row -> assertThat(row.types()).hasSize(1))
-        .satisfies(row -> assertThat(row.typeHint()).contains("must be submitted first"));
+        .satisfies(row -> assertThat(row.typeHint()).contains("must be submitted first"))
+        .satisfies(
+            row ->
+                assertThat(row.toSubmit())
+                    .singleElement()
+                    .satisfies(
+                        link -> {
+                          String reference = row.candidate().toSubmit().get(0);
+                          assertThat(row.typeHint()).contains(reference);
+                          assertThat(link.href()).startsWith("/p/mk-together/").endsWith(reference);
+                        }));
+    assertThat(
+            RenderedPages.render(
+                "scrutiny/joint-choice.vm",
+                Page.plain("Audit"),
+                new JointChoicePage(second, "", Optional.empty()),
+                FormView.empty()))
+        .contains(">Open audit " + second.partnerships().get(0).toSubmit().get(0));
+    assertThat(first.suggestedSize()).isEqualTo(free.eligible()).isLessThan(5);
     done(draw(fixture, second, free.types().get(1).id()));
   }
 

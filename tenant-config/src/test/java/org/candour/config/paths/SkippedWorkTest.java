@@ -121,7 +121,7 @@ class SkippedWorkTest {
         .containsExactly("returns: Not done", "visit: Not needed", "write: Not done");
     assertThat(departures())
         .containsExactly(
-            "Decided with work not done | Request agency returns; Write up the visit | 10 March 2026");
+            "Decided with work not done | Outstanding at the decision: Request agency returns; Write up the visit | 10 March 2026");
     assertThat(driver.step("write").waitsFor().get(0).message()).contains("was not done before");
   }
 
@@ -213,7 +213,7 @@ class SkippedWorkTest {
 
     correct(decision, SkipReason.keyOf("visit"), reasons("visit"));
     assertThat(labels()).contains("visit: Not needed");
-    assertThat(departures()).singleElement().asString().contains("| Write up the visit |");
+    assertThat(departures()).singleElement().asString().contains(": Write up the visit |");
     assertThat(
             driver.refused(new Corrected(decision, SkipReason.keyOf("invite"), reasons("invite"))))
         .contains("has no answer");
@@ -231,7 +231,7 @@ class SkippedWorkTest {
     driver.by("manager").does(driver.done("write"));
 
     assertThat(labels()).containsExactly("returns: Not needed");
-    assertThat(departures()).singleElement().asString().contains("| Write up the visit |");
+    assertThat(departures()).singleElement().asString().contains(": Write up the visit |");
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.candour.domain.rule.Sentence;
  * @param id a new id for the audit. Sending it with the choice makes that safe to repeat
  */
 public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> partnerships) {
+  private static final int USUAL_SIZE = 5;
 
   /** Why a counted review cannot be sampled. */
   public enum Unauditable {
@@ -46,6 +47,8 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
    * @param types the types of audit that they can begin
    * @param unavailable for each of their other types, why they cannot
    * @param obstacle why they cannot begin one, whatever the cases
+   * @param toSubmit the references of their audits that must be submitted before another of the
+   *     same type
    */
   public record Candidate(
       Caller caller,
@@ -56,7 +59,8 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
       Map<Unauditable, Integer> others,
       List<ReviewType> types,
       List<String> unavailable,
-      Optional<String> obstacle) {
+      Optional<String> obstacle,
+      List<String> toSubmit) {
 
     /** Whether the scrutineer must say which type they want, even if only one is free. */
     public boolean needsType() {
@@ -75,12 +79,15 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
       return eligible > 0 && obstacle.isEmpty();
     }
 
-    /** Says how many cases can be audited and why no more, as in "14. 2 were imported". */
+    /**
+     * Says how many cases can be audited and why no more, as in "4 cases. The other 2 were
+     * imported".
+     */
     public String eligibility() {
       if (obstacle.isPresent()) {
         return obstacle.get();
       }
-      String number = eligible == 0 ? "None" : Integer.toString(eligible);
+      String number = eligible == 0 ? "None" : Plural.count(eligible, "case");
       if (others.isEmpty()) {
         return number;
       }
@@ -94,6 +101,17 @@ public record JointAuditChoice(String id, AuditFigure figure, List<Candidate> pa
       String all = count == 1 ? ". The only " : ". All ";
       return number + (eligible == 0 ? all : ". The other ") + reasons.get(0);
     }
+  }
+
+  /** Returns the usual size of a sample, or fewer if no partnership has that many cases. */
+  public int suggestedSize() {
+    int most =
+        partnerships.stream()
+            .filter(Candidate::canChoose)
+            .mapToInt(Candidate::eligible)
+            .max()
+            .orElse(USUAL_SIZE);
+    return Math.min(most, USUAL_SIZE);
   }
 
   public FigureWords words() {

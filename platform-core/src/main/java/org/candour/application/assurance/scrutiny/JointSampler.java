@@ -45,6 +45,7 @@ record JointSampler(RequestContext request, AuditFigure figure) {
                                     + submitFirst(audit)
                                     + "."))
             .toList();
+    List<String> toSubmit = unfinished.stream().map(ScrutinyAudit::reference).toList();
     if (FigurePopulation.revealsOutcome(figure)
         && new ReviewSummaryQuery(request).isAuditingBlind()) {
       return new JointAuditChoice.Candidate(
@@ -56,7 +57,8 @@ record JointSampler(RequestContext request, AuditFigure figure) {
           Map.of(),
           free,
           unavailable,
-          Optional.of("Outcomes are hidden until you finish your blind audit"));
+          Optional.of("Outcomes are hidden until you finish your blind audit"),
+          toSubmit);
     }
     Optional<String> obstacle = Optional.empty();
     if (request.caller().closed()) {
@@ -76,7 +78,8 @@ record JointSampler(RequestContext request, AuditFigure figure) {
         population.others(),
         free,
         unavailable,
-        obstacle);
+        obstacle,
+        toSubmit);
   }
 
   private static boolean isOfType(ScrutinyAudit audit, ReviewType type) {

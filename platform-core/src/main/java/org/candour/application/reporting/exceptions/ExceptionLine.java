@@ -62,13 +62,18 @@ public record ExceptionLine(
 
   private static String note(ExceptionItem item) {
     if (item.detail() == Detail.WITHOUT_PARTNER) {
-      return "Your policy sets no quorum";
+      return "The partnership’s policy sets no quorum";
     }
+    // A task's name is an imperative, which would read as an instruction by itself.
+    String subject =
+        item.detail() == Detail.WORK_NOT_DONE
+            ? "Outstanding at the decision: " + item.subject()
+            : item.subject();
     return item.settlement()
         .map(ExceptionItem.Settlement::answer)
         .filter(answer -> !answer.isEmpty())
         .map("Answer: "::concat)
-        .orElse(item.subject());
+        .orElse(subject);
   }
 
   private static String when(ExceptionItem item) {

@@ -29,7 +29,6 @@ import org.candour.web.reporting.comparison.AuditLinks;
 /** Begins a joint audit from a figure on the comparison. Anyone but a scrutineer gets 404. */
 @Path("scrutiny/joint")
 public class JointChoiceController extends AbstractComparisonController {
-  private static final int DEFAULT_SIZE = 5;
   private static final String ID = "id";
   private static final Control<List<String>> PARTNERSHIPS = Control.checkboxes("partnership");
 
@@ -47,7 +46,7 @@ public class JointChoiceController extends AbstractComparisonController {
         .show(
             FormData.empty()
                 .with(ID, choice.id())
-                .with(SampleForm.SIZE.name(), Integer.toString(DEFAULT_SIZE))
+                .with(SampleForm.SIZE.name(), Integer.toString(choice.suggestedSize()))
                 .with(
                     PARTNERSHIPS.name(),
                     choice.partnerships().stream()

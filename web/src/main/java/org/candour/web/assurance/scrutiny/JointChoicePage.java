@@ -35,6 +35,17 @@ public record JointChoicePage(
           ? ""
           : String.join(" ", candidate.unavailable()) + " Another type has its own questions.";
     }
+
+    /** Links to the audits that must be submitted first. */
+    public List<Link> toSubmit() {
+      return candidate.toSubmit().stream()
+          .map(
+              reference ->
+                  Link.to(
+                      "Open audit " + reference,
+                      WorkspaceUrls.audit(candidate.caller(), reference)))
+          .toList();
+    }
   }
 
   static String typeField(String partnership) {
