@@ -79,6 +79,16 @@ class PolicySectionPageFactoryTest {
   }
 
   @Test
+  void a_section_that_only_leads_to_others_has_nothing_to_save() {
+    OpenDraft draft = drafts().findFirst().orElseThrow();
+
+    assertThat(part(draft, SectionEditRequest.of("retention")))
+        .contains("Choose what to change", "Cases without a review")
+        .doesNotContain(">Save<");
+    assertThat(part(draft, SectionEditRequest.of("retention.meetings"))).contains(">Save<");
+  }
+
+  @Test
   void the_address_of_a_deleted_form_leads_to_the_page_that_does_its_job() {
     OpenDraft draft = drafts().findFirst().orElseThrow();
     EditablePolicy policy = draft.read().text().orElseThrow();
