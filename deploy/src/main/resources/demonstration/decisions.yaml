@@ -1,6 +1,7 @@
 # Fictional decisions to take no further action, which the scrutineer can audit in four partnerships at once. Kent's
 # are older than the period that the scrutineer has sampled. Lines are as in kent.yaml. Each variation plays the script
-# again, some working days earlier, and replaces the fields that it names.
+# again, some working days earlier, and replaces the fields that it names. It can also add "further lines", and list
+# "other days" for the script's days. Both are written in the days of the script itself.
 
 - partnership: mk-together
   what: the panel recommended no further action
@@ -35,6 +36,7 @@
   variations:
     - days earlier: 27
       subject-name: Gwendolyn Sayle
+      other days: { T-48: T-50, T-47: T-49 }
       born: P86Y7M1D
       reason: Gwendolyn broke her hip when a visitor to her home pushed her and took her purse.
       what-is-known: Gwendolyn has a daily visit, and each one was made. She had never mentioned this visitor.
@@ -47,6 +49,7 @@
       reasons: A faulty boiler caused the injury. The enquiry found no neglect, and his support has been reviewed.
     - days earlier: 104
       subject-name: Philippa Crewe
+      other days: { T-48: T-49, T-47: T-48 }
       born: P72Y9M20D
       reason: Philippa spent a week in hospital after she was given a double dose of her medicine at home.
       what-is-known: Her husband manages her medicines. He accepted a carer's assessment as soon as we offered one.
@@ -106,6 +109,7 @@
       reasons: The dog had not been to the home before, and no agency knew of it.
     - days earlier: 36
       child-name: Kofi Mensah-Reid
+      other days: { T-138: T-137 }
       born: P15Y1M14D
       national-reference: NP-0274
       what-happened: Kofi was stabbed on his way home, and the police first suspected exploitation. He has recovered.
@@ -144,29 +148,32 @@
   variations:
     - days earlier: 31
       person-name: Joel Amankwah
+      other days: { T-19: T-22, T-18: T-21 }
       born: P7Y4M2D
       what-happened: Joel was hit by a car late in the evening, while he was out without an adult.
       reasons: Joel slipped out once, while his parents slept. No service had any reason for concern.
     - days earlier: 66
       person-name: Tilly Rowntree
+      other days: { T-19: T-17, T-18: T-16 }
       born: P1Y9M15D
       what-happened: Tilly swallowed a button battery, and was not taken to hospital for two days.
       reasons: Her parents did not know what she had swallowed, and sought help as soon as she was unwell.
     - days earlier: 98
       person-name: Arjun Sethi
+      other days: { T-19: T-20, T-18: T-20 }
       born: P11Y6M7D
       what-happened: Arjun was burnt in a kitchen fire while he was at home alone.
       reasons: The family had just moved here, and neither area had any earlier concern.
 
 - partnership: carrowby
-  what: the partners decided late, and gave few reasons
+  what: the partners gave few reasons, and were usually late
   lines:
     - by: tobias-renwick
       refer: rapid-review
       agency: council
       happened: T-45 10:00
       facts: { person-name: Milo Farthing, born: P6Y3M17D, incident-on: T-48, council-aware: T-46 10:00, abuse: known, died: false, seriously-harmed: true, place: our-area, lives-here: true, looked-after: false }
-      answers: { what-happened: "Milo was found with several untreated injuries. His school had raised concerns twice that term." }
+      answers: { what-happened: "Milo was found with several untreated injuries. His school had raised concerns twice that year." }
     - { by: tobias-renwick, do: do-step, review: review-1, step: panel-notified, happened: T-45 11:00 }
     - { by: tobias-renwick, call: safeguarding-partners, as: partners, startsAt: T-24 10:00, mode: remote, happened: T-35 09:00 }
     - { by: tobias-renwick, at: partners, do: list-item, reference: $case, review: review-1, step: decision, happened: T-35 09:05 }
@@ -178,16 +185,22 @@
   variations:
     - days earlier: 24
       person-name: Daisy Kerridge
+      other days: { T-24: T-29, T-23: T-28 }
+      further lines:
+        - { by: tobias-renwick, do: name-agencies, review: review-1, agencies: [council], happened: T-44 09:30 }
+        - { by: tobias-renwick, do: do-step, review: review-1, step: agency-facts, agency: council, answer: given, happened: T-38 15:00, answers: { what-is-known: We closed the health visitor's referral without a visit. } }
       born: P2Y7M4D
       what-happened: Daisy was admitted to hospital with bruising of different ages. A health visitor had reported a bruise a month earlier.
       reasons: A similar case was reviewed last year.
     - days earlier: 57
       person-name: Lewis Garbutt
+      other days: { T-48: T-55, T-46: T-54, T-24: T-16, T-23: T-12 }
       born: P14Y9M11D
       what-happened: Lewis was seriously assaulted while he was missing from home. He had been missing six times that year.
       reasons: The police are investigating.
     - days earlier: 88
       person-name: Sana Whitcombe
+      other days: { T-24: T-32, T-23: T-31 }
       born: P9Y2M16D
       what-happened: Sana was in intensive care because her diabetes had gone untreated. She had not been brought to four appointments.
       reasons: This is a matter for health services.

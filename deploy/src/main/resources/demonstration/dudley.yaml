@@ -37,13 +37,13 @@
       facts:
         child-name: Ruby Cartwright
         born: P11M18D
-        incident-on: T-8
+        incident-on: T-7
         council-aware: T-7 12:00
         abuse: known
         died: true
         seriously-harmed: { notKnown: true }
         looked-after: false
-      subject: { sex: female, ethnicity: white-british, died-on: T-8 }
+      subject: { sex: female, ethnicity: white-british, died-on: T-7 }
       relatives:
         - details: { name: Jade Cartwright, relationship: mother, born: P24Y10M, household: true }
         - details: { name: Lewis Garner, relationship: father, born: P28Y3M14D, household: true, do-not-contact: true, hide-address: true }

@@ -1,5 +1,5 @@
 # A meeting that has started without the police, for the first page's card. It is run for the first child when the demo
-# is seeded, and for the next whenever the card finds no such meeting today. $started is the last quarter of an hour.
+# is seeded, and for the next whenever the card finds no such meeting today. DemoInquorateMeeting chooses $started.
 
 partnership: dudley
 clerk: sunita-bains

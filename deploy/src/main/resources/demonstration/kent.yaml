@@ -11,7 +11,7 @@
       facts:
         child-name: Alfie Penhallow
         born: P7M9D
-        incident-on: T-5
+        incident-on: T-4
         council-aware: T-4 11:00
         panel-notified: true
         panel-notified-on: T-2
@@ -52,7 +52,7 @@
       facts:
         child-name: Sophie Lindqvist
         born: P10Y2M23D
-        incident-on: T-14
+        incident-on: T-13
         council-aware: T-13 09:00
         panel-notified: true
         panel-notified-on: T-10
@@ -62,7 +62,7 @@
         place: our-area
         normally-resident: true
         looked-after: false
-      subject: { sex: female, ethnicity: other-white, died-on: T-14 }
+      subject: { sex: female, ethnicity: other-white, died-on: T-13 }
       relatives:
         - details: { name: Annika Lindqvist, relationship: mother, born: P37Y3M, household: true }
         - details: { name: Erik Lindqvist, relationship: brother, born: P13Y6M18D, household: true }
@@ -90,7 +90,7 @@
       facts:
         child-name: Marcus Adair
         born: P15Y11M3D
-        incident-on: T-24
+        incident-on: T-23
         council-aware: T-23 10:00
         panel-notified: true
         panel-notified-on: T-20
@@ -165,7 +165,7 @@
       facts:
         child-name: Isla Tremlett
         born: P5Y2M11D
-        incident-on: T-4
+        incident-on: T-3
         council-aware: T-3 09:30
         panel-notified: true
         panel-notified-on: T-1

@@ -45,7 +45,7 @@ dudley:
       - { by: angela-dunn, do: name-attendee, agency: west-midlands-police, name: Carla Whitby, role: auditor }
   - what: a course whose participants have been surveyed
     lines:
-      - { by: tessa-crane, matter: multi-agency-course, answers: { title: Self-neglect and mental capacity, course-completed-on: P3M7D }, when: T-55 10:00 }
+      - { by: tessa-crane, matter: multi-agency-course, answers: { title: Self-neglect and mental capacity, course-completed-on: T-68 }, when: T-55 10:00 }
       - { by: tessa-crane, do: link-findings, review: review-1, theme: self-neglect, when: T-9 11:00 }
       - by: tessa-crane
         do: add-participants

@@ -1,4 +1,5 @@
 # Fictional cases. T-3 is three working days before the first start; P2Y4M is that long before it.
+# "day before T-3" may be at a weekend, and "school day near T-3" is in term.
 # A line is stamped at its "happened" or "when", or else just after the line before. With "basis: report", it is recorded for someone else.
 
 
@@ -12,9 +13,9 @@
         subject: child
         subject-name: Theo Ashworth
         born: P1Y9M15D
-        incident-on: T-3
-        professional-aware: T-3 16:40
-        council-aware: T-3 18:05
+        incident-on: day before T-2
+        professional-aware: day before T-2 16:40
+        council-aware: day before T-2 18:05
         died: false
         seriously-harmed: true
         abuse: suspected
@@ -57,11 +58,11 @@
         subject: child
         subject-name: Kayla Brennan
         born: P14Y3M24D
-        incident-on: T-12
-        professional-aware: T-11 14:00
-        council-aware: T-11 15:30
+        incident-on: day before T-10
+        professional-aware: day before T-10 10:40
+        council-aware: day before T-10 11:15
         died: true
-        died-on: T-12
+        died-on: day before T-10
         seriously-harmed: { notKnown: true }
         abuse: known
         place: our-area
@@ -79,7 +80,7 @@
       answers:
         reason: Kayla was found dead at her foster home. She came into care seven months ago after long-term neglect, had gone missing once and had been referred for a mental health assessment. The coroner and the police are investigating.
         present-safety: The fostering service has reviewed the placement and is supporting the household.
-        parallel-proceedings: The coroner has opened an inquest. The police are not treating the death as suspicious.
+        parallel-proceedings: The coroner has been told, and will open an inquest. The police are not treating the death as suspicious.
         identified-through: internal-review
     - { by: grace-adeyemi, do: do-step, review: review-1, step: referral-form, happened: T-10 09:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: threshold-agreement, answer: strategy-meeting, happened: T-10 15:00 }
@@ -119,7 +120,7 @@
       agency: mkcc
       says:
         - This summary is fictional.
-        - Kayla was known to us for two years. Neglect was the main concern throughout.
+        - Kayla was known to us for about 18 months. Neglect was the main concern throughout.
         - In foster care she made progress at school but slept badly. We referred her for mental health support, and an appointment was offered.
         - Fernhill Fostering (fictional) agreed to tell the school about the referral, and did not.
     - by: ruth-kessler
@@ -130,7 +131,7 @@
       answer: return
       happened: T-4 16:00
       answers:
-        what-is-known: We worked with Kayla for two years, first at home and then in foster care. She told her social worker that she could not sleep and missed her brother. We referred her for support on the same day.
+        what-is-known: We worked with Kayla for about 18 months, first at home and then in foster care. She told her social worker that she could not sleep and missed her brother. We referred her for support on the same day.
         chronology:
           - { day: T-400, event: A neighbour reported that Kayla and Mason were often left alone., meaning: We visited that day and began an assessment., subject-seen: false, source: Case file }
           - { day: T-310, event: Kayla and Mason became subject to child protection plans for neglect., subject-seen: false, source: Case conference }
@@ -161,7 +162,7 @@
           - { day: T-402, event: An officer found Kayla out alone at night and took her home., meaning: Children's social care was notified by email., subject-seen: true, source: Incident log }
           - { day: T-330, event: A neighbour reported Stacey and Dean shouting., meaning: Officers attended and told children's social care., subject-seen: false, source: Incident log }
           - { day: T-60, event: Kayla was missing from her placement for four hours., meaning: Fernhill Fostering (fictional) reported it after three hours., subject-seen: true, source: Missing person report }
-          - { day: T-12, event: Kayla died. An investigation began., source: Incident log }
+          - { day: day before T-10, event: Kayla died. An investigation began., source: Incident log }
     - { by: owen-pritchard, do: do-step, review: review-1, step: agency-information, agency: icb, answer: nothing-held, happened: T-2 09:10 }
     - by: nina-calloway
       do: do-step
@@ -171,12 +172,12 @@
       answer: return
       happened: T-2 11:00
       answers:
-        what-is-known: Kayla's attendance rose from 61% to 94% after she moved to foster care. She was quieter last term. We did not know that she had been referred for mental health support.
+        what-is-known: Kayla's attendance rose from 61% to 94% after she moved to foster care. She was quieter in her last weeks with us. We did not know that she had been referred for mental health support.
         chronology:
-          - { day: T-350, event: Kayla was late for school again. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
-          - { day: T-275, event: Attendance fell to 61%., meaning: Stacey did not come to the attendance meeting., subject-seen: false, source: Register }
-          - { day: T-110, event: Personal education plan meeting. Kayla said that she liked art and wanted to see Mason more often., subject-seen: true, source: Education plan }
-          - { day: T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, source: Safeguarding log }
+          - { day: school day near T-350, event: Kayla was late for school again. She said that she had taken Mason to school., meaning: We referred her as a young carer., subject-seen: true, source: Safeguarding log }
+          - { day: school day near T-275, event: Attendance fell to 61%., meaning: Stacey did not come to the attendance meeting., subject-seen: false, source: Register }
+          - { day: school day near T-110, event: Personal education plan meeting. Kayla said that she liked art and wanted to see Mason more often., subject-seen: true, source: Education plan }
+          - { day: school day near T-35, event: Kayla fell asleep in a lesson and was tearful afterwards., meaning: Her tutor rang the foster carer., subject-seen: true, source: Safeguarding log }
     - by: sunil-mehra
       do: do-step
       review: review-1
@@ -211,7 +212,7 @@
       happened: T-3 14:00
       actions:
         - { what: See each of the other children alone., measure: Each child knows who to ring., agency: mkcc, person: ruth-kessler, by: T-1 }
-        - { what: Offer bereavement support in school., agency: org-1, measure: Every pupil knows whom to ask., person: nina-calloway, by: T+3 }
+        - { what: Offer bereavement support to every pupil who knew her., agency: org-1, measure: Every pupil knows whom to ask., person: nina-calloway, by: T+3 }
         - { what: Offer each of the other children an appointment., measure: Each child is seen within a month., agency: org-2, person: sunil-mehra, by: T+5 }
     - by: ruth-kessler
       when: T-2 15:10
@@ -220,8 +221,8 @@
       step: action-1
       says:
         - These notes are fictional.
-        - Both of the other children were seen alone, at school. Both know who to ring.
-    - { by: ruth-kessler, report: action-1, progress: done, text: "Both were seen alone at school, and know who to ring. My notes are attached." }
+        - Both of the other children were seen alone. Both know who to ring.
+    - { by: ruth-kessler, report: action-1, progress: done, text: "Both were seen alone, and know who to ring. My notes are attached." }
     - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, when: T-1 09:25 }
     - { by: grace-adeyemi, note: ring-the-foster-carer, text: Ring the foster carer before the panel meets, on: T+1, when: T-1 12:05 }
     - { by: grace-adeyemi, note: coroners-office, text: The coroner's officer is away until next week. Write to the office instead. }
@@ -257,7 +258,7 @@
         - details: { name: Martin Tolley, relationship: son, born: P38Y10M9D, household: false }
         - details: { name: Joan Tolley, relationship: mother, born: P89Y1M3D, household: false }
       answers:
-        reason: Raymond, who had care and support needs, died at home. Harbourlight Care (fictional) had stopped its visits, and told no one of his self-neglect.
+        reason: Raymond, who had care and support needs, died at home and was not found for some days. Harbourlight Care (fictional) had stopped its visits, and told no one of his self-neglect.
         present-safety: No one else is thought to be at risk.
         parallel-proceedings: The coroner has opened an inquest.
         line-manager: Team manager, community mental health
@@ -350,9 +351,9 @@
         subject: child
         subject-name: Isla Marchetti
         born: P5Y6M8D
-        incident-on: T-13
-        professional-aware: T-13 15:20
-        council-aware: T-13 17:00
+        incident-on: day before T-12
+        professional-aware: day before T-12 15:20
+        council-aware: day before T-12 17:00
         died: false
         seriously-harmed: true
         abuse: suspected
@@ -365,7 +366,7 @@
         - details: { name: Elena Marchetti, relationship: mother, born: P31Y8M6D, household: true }
         - details: { name: Luca Marchetti, relationship: father, born: P33Y1M19D, household: true }
       answers:
-        reason: Isla swallowed methadone that had been left within reach, and spent two nights in hospital. Three services had advised the family on safe storage.
+        reason: Isla swallowed methadone that had been left within reach, and was admitted to hospital. Three services had advised the family on safe storage.
         present-safety: Isla has a child protection plan. Medicines are now kept in a locked box.
         parallel-proceedings: The police are investigating possible neglect.
         identified-through: patient-safety
@@ -374,7 +375,7 @@
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkuh, mkcc, tvp] }
     - { by: grace-adeyemi, do: do-step, step: serious-incident-notification, happened: T-9 12:00, answers: { panel-reference: NP-0409 } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: strategy-minutes, happened: T-8 10:00, answers: { decided: A single-agency enquiry by children's social care. } }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla was in hospital for two nights. The ward sister gave the family a lockable box and showed them how to use it., chronology: [{ day: T-13, event: Isla was admitted to the ward., subject-seen: true, source: Ward notes }, { day: T-11, event: Isla went home with a safety plan., subject-seen: true, source: Ward notes }] } }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, basis: report, happened: T-5 15:00, answers: { what-is-known: Isla stayed in hospital until it was safe for her to go home. The ward sister gave the family a lockable box and showed them how to use it., chronology: [{ day: day before T-12, event: Isla was admitted to the ward., subject-seen: true, source: Ward notes }, { day: T-11, event: Isla went home with a safety plan., subject-seen: true, source: Ward notes }] } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, happened: T-5 16:00, answers: { what-is-known: "The family had early help last year. We gave advice on storing medicines.", chronology: [{ day: T-210, event: Early help began after Elena asked for support., subject-seen: true, source: Case notes }, { day: T-120, event: Early help ended by agreement., subject-seen: false, source: Case notes }] } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: tvp, answer: return, basis: report, happened: T-5 16:00, answers: { what-is-known: "We had no contact with the family before the hospital rang us.", chronology: [{ day: T-12, event: An officer and a social worker visited the home., subject-seen: false, source: Incident log }] } }
     - { by: grace-adeyemi, call: lcrp, as: panel, startsAt: T-1 10:00, mode: in-room, happened: T-8 09:00 }
@@ -408,7 +409,7 @@
       happened: T-230 10:00
       facts: { subject: adult, subject-name: Edith Varley, incident-on: T-236, died: false, near-miss: true, threshold-disputed: false }
       answers:
-        reason: Edith was discharged on a Friday evening, and Harbourlight Care (fictional) did not restart her visits. A neighbour found her two days later.
+        reason: Edith was discharged on a Friday evening, and Harbourlight Care (fictional) did not restart her visits. A neighbour found her some days later.
         group-member: Priya Nair
         statutory-instead: false
         threshold-disputed: false
@@ -441,7 +442,7 @@
       happened: T-190 10:00
     - { by: grace-adeyemi, do: answer-recommendation, recommendation: recommendation-3, response: not-accepted, reason: Longer stays carry their own risks. Confirming care first deals with the cause., happened: T-189 10:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: learning, answer: plan, happened: T-188 10:00 }
-    - { by: grace-adeyemi, report: action-4, progress: under-way, text: "The care teams have agreed to start after the winter.", happened: T-180 10:00 }
+    - { by: grace-adeyemi, report: action-4, progress: under-way, text: "The care teams have agreed to start once they have filled their vacancies.", happened: T-180 10:00 }
     - { by: grace-adeyemi, report: action-1, progress: done, text: "The checklist was changed on every ward.", happened: T-155 10:00 }
     - { by: grace-adeyemi, do: answer-action, action: action-1, accepts: true, happened: T-154 10:00 }
     - { by: grace-adeyemi, report: action-2, progress: done, text: "The number is on every ward board.", happened: T-142 10:00 }
@@ -575,7 +576,7 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-143 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-143 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We assessed Maureen twice in a year, and arranged two visits a day from Harbourlight Care (fictional)." }, happened: T-139 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Maureen came to the emergency department after a fall in the spring. We wrote to her GP and her care agency that day." }, basis: report, happened: T-139 14:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Maureen came to the emergency department after her first fall. We wrote to her GP and her care agency that day." }, basis: report, happened: T-139 14:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We ended our visits when Maureen twice did not answer the door. We did not tell the council or her son." }, basis: report, happened: T-139 15:45 }
     - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-133 09:00, mode: in-room, happened: T-142 09:10 }
     - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-138 09:15 }
@@ -621,7 +622,7 @@
       says:
         - "About this review. It covers the last two years of Fern's life. The council, the hospital and her care agency each reviewed their own practice, and her son met the reviewer twice."
         - "Fern. She lived alone and valued her independence. Her son describes a proud and funny woman who loved her garden and disliked being hurried."
-        - "What happened. Fern had two care visits a day. After a fall in the spring, the hospital assessed her and wrote to her GP and her care agency the same day."
+        - "What happened. Fern had two care visits a day. After her first fall, the hospital assessed her and wrote to her GP and her care agency the same day."
         - "When Fern twice did not answer the door, the care agency ended its visits and told no one. A month later she fell again at home, and died."
         - "Finding 1. The care agency's staff took an unanswered door as her choice. They had no guidance on what to do next, and no manager checked the decision."
         - "Finding 2. The care agency's returns still showed two visits a day, so those who could have helped believed that she was being seen."
@@ -676,7 +677,7 @@
     - { by: grace-adeyemi, do: do-step, review: review-1, step: begin, happened: T-143 11:00 }
     - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [mkcc, mkuh, org-3], happened: T-143 11:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, answers: { what-is-known: "We agreed care at home before each discharge, and booked it with Harbourlight Care (fictional)." }, happened: T-139 11:00 }
-    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Dennis was admitted three times that winter. The care agency confirmed each time that it was ready for him." }, basis: report, happened: T-139 14:20 }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkuh, answer: return, answers: { what-is-known: "Dennis was admitted three times in three months. The care agency confirmed each time that it was ready for him." }, basis: report, happened: T-139 14:20 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: org-3, answer: return, answers: { what-is-known: "We accepted both bookings but wrote no care plan, so no carer was sent for four days." }, basis: report, happened: T-139 15:45 }
     - { by: grace-adeyemi, call: lcrp, as: recommendation, startsAt: T-133 09:00, mode: in-room, happened: T-142 09:30 }
     - { by: grace-adeyemi, at: recommendation, do: list-item, reference: $case, review: review-1, step: recommendation, happened: T-138 09:15 }
@@ -722,7 +723,7 @@
       says:
         - "About this review. It covers the last two years of Birch's life. The council, the hospital and his care agency each reviewed their own practice."
         - "Birch. He had worked as a joiner, and wanted above all to stay in his own home."
-        - "What happened. Birch was discharged twice in one winter without a care plan. No carer came for four days. He was admitted a third time, and died in hospital."
+        - "What happened. Birch was discharged twice in three months without a care plan. No carer came for four days. He was admitted a third time, and died in hospital."
         - "Finding 1. The council and the hospital booked his care each time. The care agency accepted the bookings, but kept them in an inbox that no one read at weekends."
         - "Finding 2. His sister Paula raised her concerns with the care agency three times. Her calls did not reach a manager."
         - "Good practice. The district nurse kept visiting, and arranged his return to hospital."

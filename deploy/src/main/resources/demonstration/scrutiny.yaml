@@ -64,4 +64,3 @@
       recommendation: recommendation-2
       actions:
         - { what: Make the national Panel's feedback a standing item., measure: Each reply is minuted at the next meeting., agency: county-council, by: T+30 }
-    - { begin: decision-audit, when: T-1 09:30 }

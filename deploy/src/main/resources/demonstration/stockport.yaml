@@ -18,7 +18,7 @@
         - details: { name: Ethan Tranter, relationship: brother, born: P14Y5M1D, household: true }
         - details: { name: Finn Tranter, relationship: brother, born: P7Y10M16D, household: true }
       answers:
-        reason: Oliver's school noticed changes in his behaviour and brought four agencies together within a week.
+        reason: Oliver's school had noticed changes in his behaviour, and had brought four agencies together. When he was later put at risk, they acted at once.
         safeguarding-lead: Deputy head
         significant-learning: The value of an early, informal multi-agency meeting.
         ofsted-told: false
@@ -102,10 +102,10 @@
     - by: fiona-grant
       refer: case-referral
       agency: police-service
-      happened: T-60 14:00
+      happened: T-32 14:00
       facts:
         born: P16Y21D
-        incident-at: T-64 20:00
+        incident-at: T-36 20:00
         scr-likely: false
         case-kind: near-miss
       relatives:
@@ -123,55 +123,55 @@
           - { name: Brenda Fairley, born: P68Y4M, relationship: Grandmother, address: { notKnown: true } }
           - { name: Keith Fairley, born: P71Y8M, relationship: Grandfather, address: { notKnown: true } }
         incident-kind: critical-incident
-        summary: Jordan was found unharmed after being missing for two days.
+        summary: Jordan went missing from home, and was found unharmed.
         present-safety: Jordan is at home, with a safety plan.
         parallel-proceedings: The police are investigating the adult whom he met.
-    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, happened: T-55 12:00 }
-    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-46 14:00, mode: in-room, happened: T-56 09:00 }
-    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, happened: T-56 09:10 }
-    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: take-chair, person: fiona-grant, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: sadia-rahman, as: member, mode: in-room, seat: education, happened: T-46 14:00 }
-    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: remote, seat: police, happened: T-46 14:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: circulated, happened: T-27 12:00 }
+    - { by: ben-yardley, call: learning-and-improvement-panel, as: panel, startsAt: T-18 14:00, mode: in-room, happened: T-28 09:00 }
+    - { by: ben-yardley, at: panel, do: list-item, reference: $case, review: review-1, step: panel-decision, happened: T-28 09:10 }
+    - { by: ben-yardley, at: panel, do: arrive, person: fiona-grant, as: member, mode: in-room, seat: safeguarding-unit, happened: T-18 14:00 }
+    - { by: ben-yardley, at: panel, do: take-chair, person: fiona-grant, happened: T-18 14:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: sadia-rahman, as: member, mode: in-room, seat: education, happened: T-18 14:00 }
+    - { by: ben-yardley, at: panel, do: arrive, person: alan-dixon, as: member, mode: remote, seat: police, happened: T-18 14:00 }
     - by: ben-yardley
       at: panel
       do: decide-item
       item: $item
       option: malr
-      happened: T-46 15:20
+      happened: T-18 15:20
       answers:
         reasons: Goytside Family Support (fictional) could have shared what it knew, and there is new learning about weekend handover. The call handler did well to keep Jordan talking.
         review-chair: Head of youth offending service
         issues: Handover, online harm, and what families are told.
         terms-of-reference: The six months before the incident.
-        period-from: T-190
-        period-to: T-64
+        period-from: T-162
+        period-to: T-36
         first-meeting: T+10
         second-meeting: T+25
     - { by: fiona-grant, do: name-agencies, review: review-1, agencies: [police-service, education-service, youth-offending] }
     - { by: fiona-grant, do: take-part, agency: police-service, person: alan-dixon, contact: true }
     - { by: fiona-grant, do: take-part, agency: education-service, person: sadia-rahman, contact: true }
-    - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, happened: T-38 10:00, answers: { chronologies-by: T+3 } }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: childrens-social-care, answer: not-involved, basis: report, happened: T-37 11:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: safeguarding-children-unit, answer: not-involved, happened: T-37 11:10 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: health-services, answer: not-involved, basis: report, happened: T-37 11:30 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: probation, answer: not-involved, basis: report, happened: T-37 14:00 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: housing, answer: not-involved, basis: report, happened: T-37 14:20 }
-    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-37 15:00 }
+    - { by: ben-yardley, do: do-step, review: review-1, step: dates-circulated, happened: T-10 10:00, answers: { chronologies-by: T+3 } }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: childrens-social-care, answer: not-involved, basis: report, happened: T-9 11:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: safeguarding-children-unit, answer: not-involved, happened: T-9 11:10 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: health-services, answer: not-involved, basis: report, happened: T-9 11:30 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: probation, answer: not-involved, basis: report, happened: T-9 14:00 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: housing, answer: not-involved, basis: report, happened: T-9 14:20 }
+    - { by: fiona-grant, do: do-step, review: review-1, step: chronologies, agency: voluntary-sector, answer: not-involved, basis: report, happened: T-9 15:00 }
     - by: alan-dixon
       do: do-step
       review: review-1
       step: chronologies
       agency: police-service
       answer: chronology
-      happened: T-20 09:00
+      happened: T-6 09:00
       answers:
         representative: Alan Dixon
         chronology:
-          - { day: T-181, event: A neighbour reported shouting. An officer attended and found no injuries., subject-seen: false, source: Incident log }
-          - { day: T-97, event: A school liaison officer gave a talk on online safety. Jordan stayed behind to ask about an account., subject-seen: true, source: Officer's notebook }
-          - { day: T-66, event: Brenda reported Jordan missing in the evening., source: Missing person report }
-          - { day: T-64, event: Found unharmed at a railway station., source: Missing person report }
+          - { day: T-153, event: A neighbour reported shouting. An officer attended and found no injuries., subject-seen: false, source: Incident log }
+          - { day: school day near T-69, event: A school liaison officer gave a talk on online safety. Jordan stayed behind to ask about an account., subject-seen: true, source: Officer's notebook }
+          - { day: T-38, event: Brenda reported Jordan missing in the evening., source: Missing person report }
+          - { day: T-36, event: Found unharmed at a railway station., source: Missing person report }
     - by: fiona-grant
       do: do-step
       review: review-1
@@ -179,10 +179,10 @@
       agency: youth-offending
       answer: chronology
       basis: report
-      happened: T-16 15:00
+      happened: T-4 15:00
       answers:
         representative: The head of the youth offending service
         chronology:
-          - { day: T-140, event: First session of a six-week online safety course., subject-seen: true, source: Case file }
-          - { day: T-101, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, source: Case file }
+          - { day: T-112, event: First session of a six-week online safety course., subject-seen: true, source: Case file }
+          - { day: T-73, event: The course ended. His worker noted a new online friend whom the family had not met., subject-seen: true, source: Case file }
           - { day: { notKnown: true }, event: A worker spoke to his grandfather by telephone. }

@@ -49,9 +49,9 @@
     - { by: carys-holloway, minutes: signs, when: T-35 10:00 }
     - { by: nia-prosser, minutes: signs, confirm: true, when: T-35 15:00 }
     - { by: carys-holloway, do: record-contact, review: review-1, step: family-shown-report, member: relative-1, outcome: done, note: She read it with the chair and asked for no changes., happened: T-33 14:00 }
-    - { by: carys-holloway, do: agree-actions, review: review-1, step: action-plan, recommends: GP surgeries should see every carer alone once a year., actions: [{ what: Add a private question about abuse to the yearly check for carers., measure: 9 in 10 sampled checks record the answer., agency: care-board, person: owen-sallis, by: T+40 }], happened: T-32 10:00 }
+    - { by: carys-holloway, do: agree-actions, review: review-1, step: action-plan, recommends: GP surgeries should see every carer alone once a year., actions: [{ what: Add a private question about abuse to the yearly check for carers., measure: 9 in 10 sampled checks record the answer., agency: care-board, person: owen-sallis, by: T+40 }], happened: T-16 10:00 }
     - { by: carys-holloway, do: do-step, review: review-1, step: action-plan, answer: agreed }
-    - { by: carys-holloway, do: do-step, review: review-1, step: sent-to-home-office, happened: T-30 11:00 }
+    - { by: carys-holloway, do: do-step, review: review-1, step: sent-to-home-office, happened: T-14 11:00 }
     - { by: carys-holloway, do: do-step, review: review-1, step: commissioner-told }
     - { by: carys-holloway, do: update-proceedings, title: Inquest, position: The inquest has ended. The coroner has asked for the published report. }
 
@@ -69,7 +69,7 @@
         - details: { name: Denise Corrigan, relationship: mother, born: P60Y1M15D, household: false }
         - details: { name: Hayley Corrigan, relationship: sister, born: P31Y9M6D, household: false }
       answers:
-        what-happened: Leanne was found dead at home, four months after she separated from Craig Denholm. She had called the police three times in the past year, and had twice been treated for injuries. Her daughter was at school.
+        what-happened: Leanne was found dead at home, four months after she separated from Craig Denholm. She had called the police three times in the past year, and had twice been treated for injuries. Her daughter was not at home.
         present-safety: Poppy is living with her grandmother, and has a social worker.
         parallel-proceedings: The police have begun a murder investigation, and the coroner has been told.
     - { by: carys-holloway, do: change-contact-details, member: relative-1, details: { suspected: true }, when: T-44 11:00 }
@@ -126,6 +126,8 @@
     - { by: carys-holloway, do: do-step, review: review-1, step: imrs-asked }
     - { by: carys-holloway, call: review-panel, as: second, startsAt: T+15 10:00, mode: in-room, happened: T-13 09:00 }
     - { by: carys-holloway, at: second, do: list-item, reference: $case, review: review-1, step: panel-meets }
+    - { by: carys-holloway, do: add-practitioner, details: { name: Gareth Pugh, role: GP, organisation: Millrace Surgery (fictional) }, when: T-12 11:00 }
+    - { by: carys-holloway, do: record-contact, review: review-1, step: practitioners-invited, member: practitioner-1, outcome: done, note: He will meet the chair once the police agree. }
     - { by: carys-holloway, do: update-proceedings, title: Inquest, position: Opened and adjourned until after the trial., when: T-9 11:00 }
     - { by: carys-holloway, do: update-proceedings, title: Criminal trial, position: Craig Denholm has been charged with murder and is in custody. He has yet to enter a plea., contact: DI Ffion Garvey, telephone: 01632 960 590, when: T-6 14:00 }
     - { by: meera-talwar, attach: Management review.docx, review: review-1, step: imrs-returned, agency: org-1, document: management-review, says: [This review is fictional., "We saw Leanne four times. We asked her about abuse once, while her partner was in the waiting room."], when: T-3 15:00 }

@@ -12,7 +12,7 @@ import org.candour.domain.tenancy.PartnershipId;
 
 /** Reads the scripts in {@code decisions.yaml}, each of which is played for several people. */
 final class DemoDecisions {
-  private static final Pattern PAST_TIME = Pattern.compile("T-(\\d+)( \\d\\d:\\d\\d)?");
+  private static final Pattern PAST_TIME = Pattern.compile("(T-\\d+)( \\d\\d:\\d\\d)?");
 
   private DemoDecisions() {}
 
@@ -28,6 +28,9 @@ final class DemoDecisions {
 
   private static JsonNode vary(JsonNode script, JsonNode variation) {
     ObjectNode copy = script.deepCopy();
+    variation
+        .path("further lines")
+        .forEach(line -> copy.withArray("lines").add(line.<JsonNode>deepCopy()));
     change(copy.path("lines"), variation);
     return copy;
   }
@@ -40,7 +43,10 @@ final class DemoDecisions {
         if (variation.has(field.getKey())) {
           field.setValue(variation.get(field.getKey()));
         } else if (time.matches()) {
-          int days = Integer.parseInt(time.group(1)) + variation.path("days earlier").asInt();
+          String day = variation.path("other days").path(time.group(1)).asText(time.group(1));
+          int days =
+              Integer.parseInt(day.substring("T-".length()))
+                  + variation.path("days earlier").asInt();
           field.setValue(TextNode.valueOf("T-" + days + Objects.toString(time.group(2), "")));
         }
       }

@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.reporting.history.HistoryContents;
+import org.candour.config.calendar.BankHolidays;
 import org.candour.document.read.table.Cell;
 import org.candour.document.read.table.Row;
 import org.candour.document.read.table.Sheet;
 import org.candour.document.read.table.TableFile;
 import org.candour.domain.body.Agency;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.time.WorkingCalendar;
 
 /** Writes a demo partnership's fictional history as the three tables that it would have kept. */
 final class DemoHistoryTables {
@@ -29,6 +31,7 @@ final class DemoHistoryTables {
   private final JsonNode record;
   private final String failings;
   private final Framework framework;
+  private final WorkingCalendar calendar;
   private final LocalDate today;
   private final LocalDate firstStart;
   private final Random random;
@@ -74,6 +77,7 @@ final class DemoHistoryTables {
     this.record = own.path("record");
     this.failings = own.path("failings").asText();
     this.framework = framework;
+    this.calendar = BankHolidays.of(framework.bankHolidays());
     this.today = today;
     this.firstStart = firstStart;
     this.random = new Random(own.path("partnership").asText().hashCode());
@@ -154,17 +158,18 @@ final class DemoHistoryTables {
 
   private void addAction(
       DemoPastReview review, JsonNode lesson, int wording, JsonNode action, LocalDate agreed) {
-    LocalDate due = agreed.plusMonths(3L + random.nextInt(3));
+    LocalDate due = calendar.onOrAfter(agreed.plusMonths(3L + random.nextInt(3)));
     LocalDate finished =
-        chance(percent("late actions"))
-            ? due.plusDays(7L + random.nextInt(60))
-            : due.minusDays(random.nextInt(30));
+        calendar.onOrAfter(
+            chance(percent("late actions"))
+                ? due.plusDays(7L + random.nextInt(60))
+                : due.minusDays(random.nextInt(30)));
     Optional<LocalDate> done =
         Optional.of(finished)
             .filter(today::isAfter)
             .filter(day -> !chance(percent("undone actions")));
     Optional<LocalDate> checked =
-        done.map(day -> day.plusMonths(MONTHS_TO_CHECK)).filter(today::isAfter);
+        done.map(day -> calendar.onOrAfter(day.plusMonths(MONTHS_TO_CHECK))).filter(today::isAfter);
     String effect = randomEffect();
     boolean failed =
         finished.isAfter(due)

@@ -3,8 +3,9 @@ package org.candour.deploy.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,8 @@ import org.candour.web.common.savedforms.PreparedDraft;
  */
 record DemoInquorateMeeting(Casework casework, DemoSeeder seeder) {
   private static final JsonNode DATA = DemoDataFiles.read("inquorate-meeting");
-  private static final long START_INTERVAL_SECONDS = Duration.ofMinutes(15).toSeconds();
+  private static final LocalTime FIRST_START = LocalTime.of(9, 0);
+  private static final LocalTime LAST_START = LocalTime.of(16, 0);
 
   static final TenantUser CLERK =
       new TenantUser(
@@ -77,11 +79,23 @@ record DemoInquorateMeeting(Casework casework, DemoSeeder seeder) {
   }
 
   private static JsonNode scripts(String child, Instant now) {
-    long seconds = now.getEpochSecond();
-    Instant started = Instant.ofEpochSecond(seconds - seconds % START_INTERVAL_SECONDS);
     JsonNode scripts = DATA.path("scripts").deepCopy();
-    fillIn(scripts, Map.of("$child", child, "$started", started.toString()));
+    fillIn(scripts, Map.of("$child", child, "$started", started(now)));
     return scripts;
+  }
+
+  /**
+   * Returns the latest half hour in office hours. The meeting must have begun today, so before the
+   * office opens it has a day and no time.
+   */
+  private static String started(Instant now) {
+    LocalDate today = LondonTime.dayOf(now);
+    LocalTime time = LocalTime.ofInstant(now, LondonTime.LONDON);
+    if (time.isBefore(FIRST_START)) {
+      return today.toString();
+    }
+    LocalTime halfHour = LocalTime.of(time.getHour(), time.getMinute() < 30 ? 0 : 30);
+    return LondonTime.at(today, halfHour.isAfter(LAST_START) ? LAST_START : halfHour).toString();
   }
 
   private static void fillIn(JsonNode node, Map<String, String> values) {

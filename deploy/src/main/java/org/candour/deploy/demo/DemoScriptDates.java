@@ -10,6 +10,7 @@ import java.time.LocalTime;
 import java.time.Month;
 import java.time.Period;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,9 +23,14 @@ import org.candour.domain.time.WorkingCalendar;
  * start, and {@code T+2 10:00} is 10:00 London time two working days after it. {@code P2Y4M} is two
  * years and four months before it, so that ages stay the same. {@code $last-year} names the last
  * financial year.
+ *
+ * <p>{@code day before T-3} is the calendar day before, which may be at a weekend. {@code school
+ * day near T-3} is the nearest day in term, up to 19 working days away.
  */
 record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
   private static final Pattern RELATIVE = Pattern.compile("T([+-]\\d{1,3})(?: (\\d\\d:\\d\\d))?");
+  private static final Pattern QUALIFIED =
+      Pattern.compile("(day before |school day near )?" + RELATIVE.pattern());
   private static final LocalTime MID_MORNING = LocalTime.of(10, 30);
   private static final Pattern PERIOD = Pattern.compile("P(\\d+[YMD])+");
 
@@ -44,12 +50,18 @@ record DemoScriptDates(LocalDate today, WorkingCalendar calendar) {
   }
 
   private String text(String text, Map<String, String> named) {
-    Matcher relative = RELATIVE.matcher(text);
+    Matcher relative = QUALIFIED.matcher(text);
     if (relative.matches()) {
-      LocalDate day = workingDays(Integer.parseInt(relative.group(1)));
-      return relative.group(2) == null
+      LocalDate counted = workingDays(Integer.parseInt(relative.group(2)));
+      LocalDate day =
+          switch (Objects.toString(relative.group(1), "")) {
+            case "day before " -> counted.minusDays(1);
+            case "school day near " -> DemoSchoolTerms.nearestDay(counted, calendar);
+            default -> counted;
+          };
+      return relative.group(3) == null
           ? day.toString()
-          : LondonTime.at(day, LocalTime.parse(relative.group(2))).toString();
+          : LondonTime.at(day, LocalTime.parse(relative.group(3))).toString();
     }
     if (PERIOD.matcher(text).matches()) {
       return today.minus(Period.parse(text)).toString();

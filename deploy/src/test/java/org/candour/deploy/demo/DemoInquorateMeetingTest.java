@@ -25,6 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("database")
@@ -70,14 +71,21 @@ class DemoInquorateMeetingTest {
   /** Just after midnight on a Sunday, late on Christmas Day, and a working morning. */
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"2026-06-13T23:01:00Z", "2026-12-25T23:50:00Z", "2026-06-11T09:20:00Z"})
-  void refuses_a_decision_at_any_time_and_again_for_the_next_visitor(Instant now) {
+  @CsvSource({
+    "2026-06-13T23:01:00Z, 2026-06-13T23:00:00Z",
+    "2026-12-25T23:50:00Z, 2026-12-25T16:00:00Z",
+    "2026-06-11T09:20:00Z, 2026-06-11T09:00:00Z"
+  })
+  void refuses_a_decision_at_any_time_and_again_for_the_next_visitor(Instant now, Instant start) {
     demo.advance(Duration.between(demo.clock.instant(), now));
     String path = started();
 
     assertRefusedOnlyForItsQuorum(path);
 
     assertThat(meeting.find()).contains(path);
+    assertThat(demo.casework.lists().meetings(CLERK))
+        .map(row -> row.startsAt().start())
+        .containsExactly(start);
   }
 
   @Test

@@ -172,6 +172,41 @@ class DemoPastTest {
   }
 
   @Test
+  void leaves_no_earlier_audit_for_a_joint_audit_to_take_over() {
+    new DemoCredibility(demo).assertJointAuditWouldBeginToday();
+  }
+
+  @Test
+  void gives_each_audited_case_of_carrowby_its_own_faults() {
+    new DemoCredibility(demo).assertAuditedCasesDiffer();
+  }
+
+  @Test
+  void dates_a_schools_records_in_term() {
+    new DemoCredibility(demo).assertSchoolRecordsFallInTerm();
+  }
+
+  @Test
+  void tells_the_council_of_a_childs_death_that_day() {
+    new DemoCredibility(demo).assertChildsDeathIsKnownThatDay();
+  }
+
+  @Test
+  void has_a_return_that_agrees_with_its_chronology() {
+    new DemoCredibility(demo).assertCouncilsReturnMatchesItsChronology();
+  }
+
+  @Test
+  void dates_actions_on_working_days() {
+    new DemoCredibility(demo).assertActionsFallOnWorkingDays();
+  }
+
+  @Test
+  void starts_no_meeting_outside_office_hours() {
+    new DemoCredibility(demo).assertMeetingsStartInOfficeHours();
+  }
+
+  @Test
   void leaves_the_clock_of_the_service_alone_and_an_audit_trail_that_verifies() {
     assertThat(demo.casework.now()).isBetween(START, START.plus(Duration.ofMinutes(5)));
     assertThat(demo.installation.verify("", demo.installation.heads())).isZero();

@@ -1,5 +1,6 @@
 package org.candour.deploy.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -34,6 +35,30 @@ class DemoScriptDatesTest {
   @Test
   void back_from_a_weekend_to_its_friday() {
     assertEquals("2026-07-17", read("T-1", LocalDate.parse("2026-07-19")));
+  }
+
+  @Test
+  void and_the_day_before_one_may_be_a_sunday() {
+    assertEquals("2026-07-12T09:40:00Z", read("day before T-2 10:40", WEDNESDAY));
+  }
+
+  @Test
+  void and_a_school_day_moves_only_if_it_is_in_the_holidays() {
+    assertEquals("2026-07-10", read("school day near T-3", WEDNESDAY));
+    assertEquals("2026-07-17", read("school day near T+10", WEDNESDAY));
+    assertEquals("2026-09-08", read("school day near T+30", WEDNESDAY));
+  }
+
+  /** These are the days of Kayla's last lesson in her school's chronology, and of her death. */
+  @Test
+  void and_a_recent_school_day_stays_in_term_and_in_the_past_on_every_day_of_a_year() {
+    assertThat(WEDNESDAY.datesUntil(WEDNESDAY.plusYears(1)))
+        .isNotEmpty()
+        .allSatisfy(
+            today ->
+                assertThat(LocalDate.parse(read("school day near T-35", today)))
+                    .isBefore(LocalDate.parse(read("day before T-10", today)))
+                    .matches(day -> !DemoCredibility.isInSchoolHolidays(day)));
   }
 
   @Test

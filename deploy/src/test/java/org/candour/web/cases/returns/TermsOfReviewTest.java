@@ -60,7 +60,7 @@ class TermsOfReviewTest {
                   new ReturnLocator(CASE, REVIEW, "chronologies", "education-service"))
               .orElseThrow();
       assertThat(school.period().instruction())
-          .isEqualTo("Cover the period from 8 September 2025 to 6 March 2026.");
+          .isEqualTo("Cover the period from 16 October 2025 to 17 April 2026.");
       assertThat(
               Journal.of(school.inCase().history())
                   .active(AgencyEvent.AgenciesAsked.class)
