@@ -27,7 +27,6 @@ import org.candour.application.common.command.PersonCommand;
 import org.candour.application.common.command.QuestionCommand;
 import org.candour.application.common.command.ReturnChangeCommand;
 import org.candour.application.common.command.ReturnRequestCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.application.records.backfill.BackfillService;
 import org.candour.domain.body.appointment.HoldsPost;
@@ -39,6 +38,7 @@ import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.assessment.ReturnProposal;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ReturnPeriod;
+import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.validation.Journal;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -134,6 +134,74 @@ class ReturnChangesTest {
           Optional.empty(),
           reason,
           false);
+    }
+
+    QuestionService questions() {
+      return new QuestionService(
+          unit.db().store(), unit.db().cache(unit.framework()), unit::now, TestStore.FILES);
+    }
+
+    /** Asks the school a question about its return, and returns the question's id. */
+    long ask(String text) {
+      var ask = new QuestionCommand.AskQuestion(Set.of(school), text, TODAY.plusDays(7));
+      return done(questions().execute(unit.user("ann"), reference, ask, CommandOptions.now()))
+          .all()
+          .stream()
+          .mapToLong(question -> question.id())
+          .max()
+          .orElseThrow();
+    }
+
+    void withdraw(long question) {
+      var withdraw = new QuestionCommand.WithdrawQuestion(question);
+      done(questions().execute(unit.user("ann"), reference, withdraw, CommandOptions.now()));
+    }
+
+    void nameContact(String person) {
+      done(
+          by(
+              "ann",
+              new ReturnChangeCommand.ChangeReturnContact(
+                  REVIEW,
+                  STEP,
+                  school,
+                  Optional.of(new PersonId(person)),
+                  Optional.empty(),
+                  true)));
+    }
+
+    /** Gives the school another member of staff, who has an account. */
+    void addColleague(String name) {
+      PersonId person = new PersonId(name);
+      var people = unit.casework().people();
+      var naming = new PersonCommand.NamePerson(person, name, Optional.of(contact(name).address()));
+      done(people.execute(unit.user("ann"), naming, CommandOptions.now()));
+      var staff =
+          Commands.appoint(
+              person, school, appointmentsOf("jo").get(0).appointment().holding(), TODAY);
+      done(people.execute(unit.user("ann"), staff, CommandOptions.now()));
+    }
+
+    List<AppointmentStatus> appointmentsOf(String person) {
+      return unit
+          .casework()
+          .people()
+          .view(unit.user("ann"), Optional.empty())
+          .orElseThrow()
+          .roster()
+          .held()
+          .stream()
+          .filter(held -> held.appointment().person().equals(new PersonId(person)))
+          .toList();
+    }
+
+    void leave(String person) {
+      for (AppointmentStatus held : appointmentsOf(person)) {
+        done(
+            unit.casework()
+                .people()
+                .execute(unit.user("ann"), Commands.leave(held.id()), CommandOptions.now()));
+      }
     }
 
     void assertMailed(String address, String subject) {
@@ -304,21 +372,13 @@ class ReturnChangesTest {
       TestStore db) {
     Asked asked = Asked.on(db);
     DirectoryFixture unit = asked.unit();
-    TenantUser ann = unit.user("ann");
     String task = "Name another contact for Mill School";
     var change =
         new ReturnChangeCommand.ChangeReturnContact(
             REVIEW, STEP, asked.school(), Optional.empty(), Optional.of(contact("sam")), true);
     unit.onCase("jo", asked.reference(), Commands.sendReturn(asked.school(), "Seen twice."));
     assertThat(refusedFields(asked.by("ann", change))).containsExactly("agency");
-    var questions =
-        new QuestionService(db.store(), db.cache(unit.framework()), unit::now, TestStore.FILES);
-    var ask = new QuestionCommand.AskQuestion(Set.of(asked.school()), "When?", TODAY.plusDays(7));
-    long question =
-        done(questions.execute(ann, asked.reference(), ask, CommandOptions.now()))
-            .all()
-            .get(0)
-            .id();
+    long question = asked.ask("When?");
     assertThat(asked.tasks()).doesNotContain(task);
     unit.mails();
 
@@ -330,10 +390,9 @@ class ReturnChangesTest {
     assertThat(asked.tasks()).contains(task);
     asked.assertMailed("ann@council.example", "Action needed: Name another contact for a return");
 
-    var withdraw = new QuestionCommand.WithdrawQuestion(question);
-    done(questions.execute(ann, asked.reference(), withdraw, CommandOptions.now()));
+    asked.withdraw(question);
     assertThat(asked.tasks()).doesNotContain(task);
-    done(questions.execute(ann, asked.reference(), ask, CommandOptions.now()));
+    asked.ask("When?");
     assertThat(asked.tasks()).contains(task);
 
     done(asked.by("ann", change));
@@ -341,24 +400,65 @@ class ReturnChangesTest {
   }
 
   @Test
+  void a_new_contact_is_emailed_only_the_questions_that_are_still_unanswered(TestStore db) {
+    Asked asked = Asked.on(db);
+    DirectoryFixture unit = asked.unit();
+    asked.nameContact("jo");
+    unit.onCase("jo", asked.reference(), Commands.sendReturn(asked.school(), "Seen twice."));
+    asked.addColleague("sam");
+    asked.withdraw(asked.ask("Who saw the bruise?"));
+    long question = asked.ask("When was the bruise seen?");
+    unit.mails();
+
+    asked.nameContact("sam");
+
+    assertThat(unit.mails())
+        .singleElement()
+        .satisfies(
+            mail -> {
+              assertThat(mail.address()).isEqualTo("sam@school.example");
+              assertThat(mail.subject()).contains("question", asked.reference());
+              assertThat(mail.items())
+                  .singleElement()
+                  .asString()
+                  .contains("questions", "" + question);
+              assertThat(mail.toString()).doesNotContain("bruise");
+            });
+  }
+
+  @Test
+  void a_contact_who_leaves_after_the_return_is_a_task_only_while_a_reply_is_owed(TestStore db) {
+    Asked asked = Asked.on(db);
+    BackfillService backfills = asked.unit().casework().backfills();
+    String task = "Name another contact for Mill School";
+    asked.nameContact("jo");
+    asked.addColleague("sam");
+    asked
+        .unit()
+        .onCase("jo", asked.reference(), Commands.sendReturn(asked.school(), "Seen twice."));
+    long question = asked.ask("When?");
+    assertThat(asked.tasks()).doesNotContain(task);
+
+    asked.leave("jo");
+    backfills.refreshTasks(db.here());
+    assertThat(asked.tasks()).containsOnlyOnce(task);
+
+    asked.withdraw(question);
+    assertThat(asked.tasks()).doesNotContain(task);
+    asked.ask("When?");
+    asked.ask("Where?");
+    assertThat(asked.tasks()).containsOnlyOnce(task);
+
+    asked.nameContact("sam");
+    assertThat(asked.tasks()).doesNotContain(task);
+  }
+
+  @Test
   void a_contact_who_leaves_is_a_task_to_name_another(TestStore db) {
     Asked asked = Asked.on(db);
-    TenantUser ann = asked.unit().user("ann");
     Casework casework = asked.unit().casework();
-    PersonId jo = new PersonId("jo");
-    done(
-        asked.by(
-            "ann",
-            new ReturnChangeCommand.ChangeReturnContact(
-                REVIEW, STEP, asked.school(), Optional.of(jo), Optional.empty(), true)));
-    casework.people().view(ann, Optional.empty()).orElseThrow().roster().held().stream()
-        .filter(held -> held.appointment().person().equals(jo))
-        .forEach(
-            held ->
-                done(
-                    casework
-                        .people()
-                        .execute(ann, Commands.leave(held.id()), CommandOptions.now())));
+    asked.nameContact("jo");
+    asked.leave("jo");
 
     assertThat(casework.backfills().refreshTasks(db.here())).isOne();
 
