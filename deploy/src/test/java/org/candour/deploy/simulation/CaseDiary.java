@@ -1,5 +1,6 @@
 package org.candour.deploy.simulation;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
@@ -181,7 +182,10 @@ final class CaseDiary {
                             .filter(due -> due.wasLate() || (closed && isOverdue(due)))));
     return Map.of(
         Measure.DEADLINE_MISSED,
-        passed(missed),
+        Stream.concat(
+                passed(missed).stream(),
+                chain.stream().flatMap(exceptions::missedReturns).map(this::countsFrom))
+            .toList(),
         Measure.DEADLINE_OVERDUE,
         passed(chain.stream().flatMap(LateDeadlines::onSteps).filter(CaseDiary::isOverdue)),
         Measure.DISSENT,
@@ -209,13 +213,17 @@ final class CaseDiary {
         .toList();
   }
 
-  /** A deadline that had passed before the referral counts from the referral. */
   private List<LocalDate> passed(Stream<StepDeadline> deadlines) {
     return deadlines
         .filter(due -> !due.target())
         .flatMap(due -> due.dueBefore().stream())
-        .map(end -> Collections.max(List.of(LondonTime.dayOf(end), tallied.received)))
+        .map(this::countsFrom)
         .toList();
+  }
+
+  /** A deadline that had passed before the referral counts from the referral. */
+  private LocalDate countsFrom(Instant end) {
+    return Collections.max(List.of(LondonTime.dayOf(end), tallied.received));
   }
 
   private static Optional<DecisionOption> option(ReviewOutcome outcome) {

@@ -5,10 +5,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ProgressEvent;
-import org.candour.domain.journal.ReviewStepKey;
-import org.candour.domain.pathway.Step;
-import org.candour.domain.pathway.StepGraph;
-import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -22,9 +18,6 @@ final class LateDeadlines {
   private record Cleared(long by, StepDeadline deadline) {}
 
   private final List<Cleared> cleared = new ArrayList<>();
-
-  /** Returns that were overdue when work was sent back, and have been given no other date. */
-  private final List<Cleared> overdueReturns = new ArrayList<>();
 
   private List<StepDeadline> shown = List.of();
   private List<KnownEntry> active = List.of();
@@ -51,37 +44,17 @@ final class LateDeadlines {
             .filter(was -> isCleared(was, now))
             .forEach(was -> cleared.add(new Cleared(entry.sequence(), was)));
       }
-      if (entry.sequence() > lastSeen && sendsBack(entry, state)) {
-        shown.stream()
-            .filter(was -> was.state() == StepDeadline.State.OVERDUE && was.agency().isPresent())
-            .forEach(was -> overdueReturns.add(new Cleared(entry.sequence(), was)));
-      }
       lastSeen = Math.max(lastSeen, entry.sequence());
     }
-    overdueReturns.removeIf(was -> now.stream().anyMatch(is -> redates(is, was.deadline())));
     shown = now;
   }
 
   /** Withdrawing the entry that sent work back puts its deadlines on the steps again. */
   Stream<StepDeadline> clearedFrom(ReviewStatus review) {
-    Stream<Cleared> noLongerShown =
-        overdueReturns.stream()
-            .filter(was -> shown.stream().noneMatch(is -> is.covers(was.deadline())));
-    return Stream.concat(cleared.stream(), noLongerShown)
+    return cleared.stream()
         .filter(each -> active.stream().anyMatch(entry -> entry.sequence() == each.by()))
         .map(Cleared::deadline)
         .filter(due -> due.review().equals(review.review()));
-  }
-
-  private static boolean sendsBack(KnownEntry entry, CaseState state) {
-    return ReviewStepKey.from(entry.event())
-        .flatMap(key -> state.assessment().step(key.review(), key.step()))
-        .filter(status -> !(status.step() instanceof Step.Obligation))
-        .flatMap(
-            status ->
-                ReviewJournalIndex.outcomeOf(entry.event())
-                    .filter(outcome -> !StepGraph.repeatedAfter(status.step(), outcome).isEmpty()))
-        .isPresent();
   }
 
   /** Whether a deadline is for the same work as an earlier one, with another date. */

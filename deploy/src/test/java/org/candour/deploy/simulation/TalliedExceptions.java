@@ -37,10 +37,15 @@ final class TalliedExceptions {
   private final Set<Return> askedInTime = new HashSet<>();
   private final Map<Return, Instant> owed = new HashMap<>();
   private final Set<Return> late = new HashSet<>();
+
+  /** The first date that each return was overdue for, until it came, ended or got more time. */
+  private final Map<Return, Instant> missed = new HashMap<>();
+
   private final Map<ReviewStepKey, Long> notDone = new HashMap<>();
   private final List<CaseState> states = new ArrayList<>();
   private Optional<LocalDate> earliestNationalDate = Optional.empty();
   private boolean sawNationalLimitPass;
+  private long corrections;
 
   /** Call it after each act. */
   void watch(CaseState state) {
@@ -59,6 +64,7 @@ final class TalliedExceptions {
             late.add(asked);
           }
         });
+    Map<Return, Instant> wasOwed = Map.copyOf(owed);
     owed.clear();
     for (AgencyReturn each : AgencyReturn.in(state.assessment())) {
       Return asked = new Return(each.review().review(), each.duty().id(), each.agency());
@@ -75,6 +81,7 @@ final class TalliedExceptions {
                 }
               });
     }
+    watchMissedDates(wasOwed, state);
     sawNationalLimitPass |=
         earliestNationalDate.filter(LondonTime.dayOf(state.now())::isAfter).isPresent();
     sawNationalLimitPass |=
@@ -87,6 +94,33 @@ final class TalliedExceptions {
                 due ->
                     due.rule().national()
                         && (due.wasLate() || due.state() == StepDeadline.State.OVERDUE));
+  }
+
+  /** A date that is corrected, or is brought forward, is still the same deadline. */
+  private void watchMissedDates(Map<Return, Instant> wasOwed, CaseState state) {
+    long before = corrections;
+    corrections =
+        state.file().journal().stream()
+            .filter(entry -> entry.event() instanceof CorrectionEvent.Corrected)
+            .count();
+    wasOwed.forEach(
+        (asked, due) -> {
+          if (corrections == before && !state.now().isBefore(due) && !isOwedBy(asked, due)) {
+            missed.putIfAbsent(asked, due);
+          }
+        });
+  }
+
+  private boolean isOwedBy(Return asked, Instant due) {
+    return !owed.getOrDefault(asked, Instant.MAX).isAfter(due);
+  }
+
+  /** Returns when a review's returns fell late. One that is owed again is overdue instead. */
+  Stream<Instant> missedReturns(ReviewStatus review) {
+    return missed.entrySet().stream()
+        .filter(each -> each.getKey().review().equals(review.review()))
+        .filter(each -> !isOwedBy(each.getKey(), each.getValue()))
+        .map(Map.Entry::getValue);
   }
 
   /** Notes the decision after which each step first read "Not done". */

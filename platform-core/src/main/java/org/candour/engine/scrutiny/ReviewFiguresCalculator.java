@@ -50,22 +50,19 @@ import org.candour.engine.validation.KnownEntry;
 /** Calculates the figures of each review in a case from its status and journal. */
 public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
-  /** Returns the figures of each review; none for a case opened by mistake. */
+  /**
+   * Returns the figures by which each review is sampled; none for a case opened by mistake. They
+   * omit any {@link LateReturn} that no step shows, so count missed deadlines from a case's
+   * summary.
+   */
   public List<ReviewFigures> all() {
-    return of(new CaseAssessor(caseFile, now, now).assess()).stream()
-        .map(review -> review.asAt(LondonTime.dayOf(now)))
-        .toList();
-  }
-
-  /** Returns the figures to store, which include the deadlines that are not yet overdue. */
-  public List<ReviewFigures> of(Assessment assessment) {
+    Assessment assessment = new CaseAssessor(caseFile, now, now).assess();
     if (assessment.mistake().isPresent()) {
       return List.of();
     }
-    Journal journal = caseFile.journal().asOf(now);
-    List<Challenge> challenges = Challenges.in(caseFile, assessment).open();
     return assessment.reviews().stream()
-        .map(r -> of(r, assessment, entriesOf(r, journal), challenges))
+        .map(review -> of(review, assessment, List.of()))
+        .map(figures -> figures.asAt(LondonTime.dayOf(now)))
         .toList();
   }
 
@@ -83,11 +80,14 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         : ReviewJournalIndex.reviewOf(event);
   }
 
-  private ReviewFigures of(
-      ReviewStatus review,
-      Assessment assessment,
-      List<KnownEntry> entries,
-      List<Challenge> challenges) {
+  /**
+   * Returns the figures to store, which include the deadlines that are not yet overdue.
+   *
+   * @param returns the returns that are among the review's exceptions
+   */
+  public ReviewFigures of(ReviewStatus review, Assessment assessment, List<LateReturn> returns) {
+    List<KnownEntry> entries = entriesOf(review, caseFile.journal().asOf(now));
+    List<Challenge> challenges = Challenges.in(caseFile, assessment).open();
     Facts facts = assessment.facts();
     return new ReviewFigures(
         assessment.reference().orElse(""),
@@ -101,12 +101,12 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         count(deadlinesOf(review), d -> !d.target() && d.state() == StepDeadline.State.MET),
         Map.of(
             Concern.LATE,
-            missed(review, assessment),
+            missed(review, assessment, returns),
             Concern.OVERDUE,
             passedOn(
                 review,
-                deadlinesOf(review).stream(),
-                Set.of(StepDeadline.State.OPEN, StepDeadline.State.OVERDUE)),
+                deadlinesOf(review).stream()
+                    .filter(due -> due.state() == StepDeadline.State.OPEN || isOverdue(due))),
             Concern.INQUORATE,
             days(entries, k -> isInquorate(k.entry(), review, facts)),
             Concern.DISSENT,
@@ -120,7 +120,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   }
 
   /** Work that was overdue when the case was passed to another area will never be done here. */
-  private List<LocalDate> missed(ReviewStatus review, Assessment assessment) {
+  private List<LocalDate> missed(
+      ReviewStatus review, Assessment assessment, List<LateReturn> returns) {
     CaseAssessor assessor = new CaseAssessor(caseFile, now, assessment.about());
     List<StepDeadline> abandoned =
         assessment.closure().stream()
@@ -139,21 +140,48 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         Stream.concat(
                 review.lateWorkBeyondSteps().stream(), inherited(review, assessment, abandoned))
             .filter(late -> abandoned.stream().noneMatch(due -> due.covers(late)));
+    List<StepDeadline> late =
+        Stream.concat(
+                Stream.concat(deadlinesOf(review).stream(), earlier).filter(StepDeadline::wasLate),
+                abandoned.stream().filter(due -> due.wasLate() || isOverdue(due)))
+            .toList();
     return Stream.concat(
-            passedOn(
-                review,
-                Stream.concat(deadlinesOf(review).stream(), earlier),
-                Set.of(StepDeadline.State.MET_LATE, StepDeadline.State.MISSED))
-                .stream(),
-            passedOn(
-                review,
-                abandoned.stream(),
-                Set.of(
-                    StepDeadline.State.OVERDUE,
-                    StepDeadline.State.MISSED,
-                    StepDeadline.State.MET_LATE))
-                .stream())
+            passedOn(review, late.stream()).stream(), lateReturns(review, returns, late))
         .toList();
+  }
+
+  /**
+   * A step shows only the dates that agencies still owe, and then the policy's date. Any other date
+   * that a return missed comes from its exception. Returns that missed one date count once.
+   *
+   * @param counted the deadlines that the figure already has
+   */
+  private static Stream<LocalDate> lateReturns(
+      ReviewStatus review, List<LateReturn> returns, List<StepDeadline> counted) {
+    Set<LocalDate> dates = new HashSet<>();
+    counted.stream()
+        .filter(due -> returns.stream().anyMatch(item -> item.step().equals(due.step())))
+        .forEach(due -> due.day().ifPresent(dates::add));
+    return returns.stream()
+        .filter(item -> !isStillOverdue(item, review))
+        .filter(item -> dates.add(item.due()))
+        .map(item -> fromReferral(item.arose(), review));
+  }
+
+  /** A replaced review's return is also still overdue if it was carried over with its date. */
+  private static boolean isStillOverdue(LateReturn late, ReviewStatus review) {
+    return switch (late.state()) {
+      case OVERDUE -> true;
+      case SENT_OR_EXTENDED -> false;
+      case DROPPED ->
+          deadlinesOf(review).stream()
+              .filter(due -> due.agency().isPresent() && isOverdue(due))
+              .anyMatch(due -> due.day().equals(Optional.of(late.due())));
+    };
+  }
+
+  private static boolean isOverdue(StepDeadline due) {
+    return due.state() == StepDeadline.State.OVERDUE;
   }
 
   /**
@@ -258,22 +286,23 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     return entries.stream().filter(wanted).map(entry -> entry.happened().day()).toList();
   }
 
-  /**
-   * Returns the first day on which each binding deadline in these states is known to have passed.
-   */
-  private static List<LocalDate> passedOn(
-      ReviewStatus review, Stream<StepDeadline> deadlines, Set<StepDeadline.State> states) {
+  /** Returns the first day on which each binding deadline is known to have passed. */
+  private static List<LocalDate> passedOn(ReviewStatus review, Stream<StepDeadline> deadlines) {
     return deadlines
-        .filter(due -> !due.target() && states.contains(due.state()))
+        .filter(due -> !due.target())
         .flatMap(
             due ->
                 (due.state() == StepDeadline.State.OPEN
                         ? due.day().map(last -> last.plusDays(1))
                         : due.dueBefore().map(LondonTime::dayOf))
                     .stream())
-        // No period before the referral has the review, so an earlier deadline would never count.
-        .map(day -> Collections.max(List.of(day, review.opened().day())))
+        .map(day -> fromReferral(day, review))
         .toList();
+  }
+
+  /** No period before the referral has the review, so an earlier deadline would never count. */
+  private static LocalDate fromReferral(LocalDate day, ReviewStatus review) {
+    return Collections.max(List.of(day, review.opened().day()));
   }
 
   /** Returns whether the entry is a decision that breached its body's quorum rule. */

@@ -51,7 +51,6 @@ public final class CaseSummariser {
   private final List<KnownEntry> entries;
   private final PlanSummariser plan;
   private final ReviewHandovers handovers;
-  private final List<ReviewFigures> conduct;
 
   public CaseSummariser(CaseFile caseFile, Assessment assessment) {
     this.caseFile = caseFile;
@@ -66,7 +65,6 @@ public final class CaseSummariser {
             .toList();
     this.plan = new PlanSummariser(entries);
     this.handovers = new ReviewHandovers(assessment, caseFile.journal().asOf(assessment.knownAt()));
-    this.conduct = new ReviewFiguresCalculator(caseFile, assessment.knownAt()).of(assessment);
   }
 
   /** A case that was opened by mistake has no reviews, and one that was set aside is left out. */
@@ -162,13 +160,20 @@ public final class CaseSummariser {
                 .filter(action -> action.review().equals(review.review()))
                 .flatMap(action -> Stream.ofNullable(actions.get(action.action())))
                 .toList(),
-            conduct.stream().filter(each -> each.review().equals(review.review())).findFirst(),
+            Optional.empty(),
             route(review, passedOn),
             review.delays().stream()
                 .map(delay -> passedOn.map(delay::endedBy).orElse(delay))
                 .toList(),
             ReviewExceptions.NOT_MEASURED);
-    return summary.withExceptions(new ExceptionFinder(caseFile, assessment).of(review, summary));
+    ReviewExceptions exceptions = new ExceptionFinder(caseFile, assessment).of(review, summary);
+    ReviewFigures conduct =
+        new ReviewFiguresCalculator(caseFile, assessment.knownAt())
+            .of(
+                assessment.review(review.review()).orElseThrow(),
+                assessment,
+                exceptions.lateReturns());
+    return summary.withExceptions(exceptions).withConduct(conduct);
   }
 
   private ReviewSummary.Route route(ReviewStatus review, Optional<LocalDate> passedOn) {

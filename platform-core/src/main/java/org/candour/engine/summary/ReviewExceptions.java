@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.engine.scrutiny.LateReturn;
 import org.candour.engine.summary.ExceptionItem.Kind;
 
 /**
@@ -40,6 +41,25 @@ public record ReviewExceptions(
   /** Returns the latest day from which the board's list names one of them. */
   public Optional<LocalDate> lastNamed() {
     return items.stream().flatMap(item -> item.namedFrom().stream()).max(Comparator.naturalOrder());
+  }
+
+  /** Returns the dates that returns missed, which the figure for missed deadlines also counts. */
+  List<LateReturn> lateReturns() {
+    return items.stream()
+        .filter(item -> item.kind() == Kind.RETURN_LATE)
+        .flatMap(item -> item.timing().map(timing -> lateReturn(item, timing)).stream())
+        .toList();
+  }
+
+  private static LateReturn lateReturn(ExceptionItem item, ExceptionItem.Timing timing) {
+    LateReturn.State unsent = item.isOwed() ? LateReturn.State.OVERDUE : LateReturn.State.DROPPED;
+    return new LateReturn(
+        item.step(),
+        timing.firstDue(),
+        item.arose(),
+        timing.done().isPresent() || timing.isExtended()
+            ? LateReturn.State.SENT_OR_EXTENDED
+            : unsent);
   }
 
   ReviewExceptions asAt(LocalDate day) {

@@ -355,11 +355,15 @@ public record ReviewSummary(
   }
 
   public ReviewSummary withReference(String other) {
-    return with(other, received, actions, exceptions);
+    return with(other, received, actions, conduct, exceptions);
   }
 
   public ReviewSummary withExceptions(ReviewExceptions found) {
-    return with(reference, received, actions, found);
+    return with(reference, received, actions, conduct, found);
+  }
+
+  ReviewSummary withConduct(ReviewFigures figures) {
+    return with(reference, received, actions, Optional.of(figures), exceptions);
   }
 
   /** A log that takes over older actions dates from the first of them, so that they still count. */
@@ -370,13 +374,14 @@ public record ReviewSummary(
             .filter(day -> kind == Kind.MATTER && day.isBefore(received))
             .min(LocalDate::compareTo)
             .orElse(received);
-    return with(reference, first, others, exceptions);
+    return with(reference, first, others, conduct, exceptions);
   }
 
   private ReviewSummary with(
       String reference,
       LocalDate received,
       List<ActionSummary> actions,
+      Optional<ReviewFigures> conduct,
       ReviewExceptions exceptions) {
     return new ReviewSummary(
         subject,

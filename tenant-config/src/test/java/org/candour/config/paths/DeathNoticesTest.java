@@ -130,7 +130,7 @@ class DeathNoticesTest {
         .containsExactly(StepDeadline.State.MET_LATE, StepDeadline.State.MET);
     assertThat(
             new ReviewFiguresCalculator(driver.caseFile(), driver.now())
-                .of(driver.assessment())
+                .all()
                 .get(0)
                 .count(ReviewFigures.Concern.LATE))
         .isEqualTo(1);
