@@ -31,6 +31,7 @@ import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
@@ -76,12 +77,18 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Returns the meeting with only the items visible to the caller. */
   Optional<MeetingView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
-    return of(body, meeting, journal, Instant.MAX);
+    return of(body, meeting, journal, Instant.MAX, request.data().history());
   }
 
-  /** The same, with every item that was on the agenda at an instant. */
+  /**
+   * The same, with every item that was on the agenda at an instant, under the policy of that time.
+   */
   Optional<MeetingView> of(
-      String body, String meeting, PartnershipData.StoredJournal journal, Instant agendasAsAt) {
+      String body,
+      String meeting,
+      PartnershipData.StoredJournal journal,
+      Instant agendasAsAt,
+      FrameworkHistory agendaPolicy) {
     BodyFile bodyFile =
         request
             .data()
@@ -94,7 +101,7 @@ record MeetingViewBuilder(RequestContext request) {
                     .data()
                     .history()
                     .on(whole.startsAt().day())
-                    .map(framework -> of(framework, whole, bodyFile, journal)));
+                    .map(framework -> of(framework, whole, bodyFile, journal, agendaPolicy)));
   }
 
   /**
@@ -190,10 +197,12 @@ record MeetingViewBuilder(RequestContext request) {
       Framework framework,
       MeetingStatus whole,
       BodyFile bodyFile,
-      PartnershipData.StoredJournal journal) {
+      PartnershipData.StoredJournal journal,
+      FrameworkHistory agendaPolicy) {
     boolean files = seesFiles(withFormerCases(whole, bodyFile), bodyFile);
     List<Invitee> expected = expected(whole, bodyFile);
-    AgendaOrder order = AgendaOrder.of(BusinessAgenda.of(bodyFile), whole);
+    AgendaOrder order =
+        AgendaOrder.of(BusinessAgenda.of(bodyFile.withFrameworks(agendaPolicy)), whole);
     MeetingStatus visible = whole.only(new AgendaItemVisibility(request).items(whole));
     MeetingStatus status = visible.withholding(unseen(visible, bodyFile)).inOrder(order);
     Body body = framework.body(status.body()).orElseThrow();

@@ -90,6 +90,11 @@ public record BodyFile(
     return new BodyFile(body, journal, frameworks, calendar, appointments, cases, at);
   }
 
+  /** Returns a copy with other versions of the policy. */
+  public BodyFile withFrameworks(FrameworkHistory other) {
+    return new BodyFile(body, journal, other, calendar, appointments, cases, agendasAsAt);
+  }
+
   /** Whether an item of a case has been taken off its agenda. */
   public boolean isRemoved(String item) {
     return journal

@@ -30,6 +30,7 @@ import org.candour.domain.body.appointment.AwayPeriod;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.framework.Mergers;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CorrectionEvent;
@@ -55,6 +56,7 @@ import org.candour.engine.meetings.MeetingReader;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.ReviewPanels;
 import org.candour.engine.people.Directory;
+import org.candour.engine.people.FormerAppointments;
 import org.candour.engine.people.FormerNames;
 import org.candour.engine.people.PeopleFile;
 import org.candour.engine.people.PersonAccounts;
@@ -402,14 +404,59 @@ public final class PartnershipData {
 
   public BodyFile.CaseSummary summary(String caseId, Instant now) {
     LoadedCase file = cases.load(caseId, now);
-    Assessment assessment = file.assessment();
+    return summary(file, file.caseFile(), file.assessment());
+  }
+
+  /**
+   * Returns a meeting's file as it was known at a moment, without later entries or appointments.
+   *
+   * @param policy the versions that had been published by then
+   */
+  public BodyFile bodyFileAt(
+      String body, String meeting, Instant moment, FrameworkHistory policy, Instant now) {
+    Journal entries = bodyJournal(body).entries().asOf(moment);
+    Appointments held = moment.isBefore(now) ? appointmentsAt(moment, policy) : appointments;
+    boolean sameRules = held.equals(appointments) && policy.newest() == history.newest();
+    Map<String, BodyFile.CaseSummary> listed = new HashMap<>();
+    entries
+        .active(ItemListed.class)
+        .filter(item -> item.meeting().equals(meeting))
+        .map(ItemListed::caseId)
+        .distinct()
+        .forEach(
+            id -> {
+              LoadedCase file = cases.load(id, now);
+              CaseFile today = file.caseFile();
+              Journal known = today.journal().asOf(moment);
+              CaseFile then = new CaseFile(today.subject(), known, policy, calendar, held);
+              listed.put(
+                  id,
+                  known.isEmpty() || (sameRules && known.size() == today.journal().size())
+                      ? summary(file, today, file.assessment())
+                      : summary(file, then, Engine.assess(then, moment, moment)));
+            });
+    return new BodyFile(body, entries, policy, calendar, held, listed, moment);
+  }
+
+  private Appointments appointmentsAt(Instant moment, FrameworkHistory policy) {
+    Journal people =
+        withoutPersonalValues(
+            JournalSubject.ofPartnership(partnershipId.value()), Ids.ofPartnership(partnershipId));
+    return FormerAppointments.mayExist(people, moment)
+        ? new Appointments(Mergers.appointments(policy, FormerAppointments.at(moment, people)))
+        : appointments;
+  }
+
+  /** Summarises a case as it stood in one assessment. */
+  private static BodyFile.CaseSummary summary(
+      LoadedCase file, CaseFile assessed, Assessment assessment) {
     return new BodyFile.CaseSummary(
         assessment.facts(),
         assessment.reviews().stream().collect(Collectors.toMap(r -> r.review(), r -> r.version())),
         assessment.reviews().stream()
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
-        at -> AccessRecord.of(file.caseFile().journal().asOf(at)).excluded().keySet(),
-        person -> AccessEngine.mustDeclare(file.caseFile(), assessment, person),
+        at -> AccessRecord.of(assessed.journal().asOf(at)).excluded().keySet(),
+        person -> AccessEngine.mustDeclare(assessed, assessment, person),
         (item, starts, knownAt) -> leftAgenda(file, item, starts, knownAt),
         (item, starts) ->
             assessment
@@ -417,9 +464,9 @@ public final class PartnershipData {
                 .map(
                     review ->
                         Stream.concat(
-                                new ReviewRoles(file.caseFile(), review)
+                                new ReviewRoles(assessed, review)
                                     .invitedTo(item.step(), starts).stream(),
-                                new ReviewPanels(file.caseFile(), review)
+                                new ReviewPanels(assessed, review)
                                     .guestsOf(item.sitting().body(), starts).stream())
                             .toList())
                 .orElse(List.of()));

@@ -13,6 +13,7 @@ import org.candour.application.common.request.LoadedCase;
 import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.VisibleItems;
+import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
@@ -55,17 +56,24 @@ public record BusinessViewBuilder(
     return of(body, meeting, request.data().bodyJournal(body));
   }
 
-  /** The same, with the items as they were at an instant. Today's protections apply. */
-  public Optional<BusinessView> asAt(String body, String meeting, Instant at) {
-    return of(body, meeting, request.data().bodyJournal(body), at);
+  /**
+   * The same, with the items and the policy as they were at an instant. Today's protections apply.
+   */
+  public Optional<BusinessView> asAt(
+      String body, String meeting, Instant at, FrameworkHistory policy) {
+    return of(body, meeting, request.data().bodyJournal(body), at, policy);
   }
 
   Optional<BusinessView> of(String body, String meeting, PartnershipData.StoredJournal journal) {
-    return of(body, meeting, journal, Instant.MAX);
+    return of(body, meeting, journal, Instant.MAX, request.data().history());
   }
 
   private Optional<BusinessView> of(
-      String body, String meeting, PartnershipData.StoredJournal journal, Instant asAt) {
+      String body,
+      String meeting,
+      PartnershipData.StoredJournal journal,
+      Instant asAt,
+      FrameworkHistory policy) {
     if (!reads(body)) {
       return Optional.empty();
     }
@@ -73,7 +81,8 @@ public record BusinessViewBuilder(
         request
             .data()
             .bodyFile(body, journal, Optional.of(meeting), request.now())
-            .withAgendasAsAt(asAt);
+            .withAgendasAsAt(asAt)
+            .withFrameworks(policy);
     return Engine.assess(bodyFile, meeting, request.now())
         .map(status -> of(bodyFile, status, JournalWriter.tag(journal.head()).hex()));
   }

@@ -63,15 +63,16 @@ record PackContent(
 
   /** Assembles the content for a new pack, or returns empty if the caller has no access. */
   static Optional<PackContent> of(RequestContext request, PackTarget target, Instant made) {
-    return of(request, target, made, DeclaredMeanings.current(request.data().history()));
+    FrameworkHistory policy = request.data().history();
+    return of(request, target, made, DeclaredMeanings.current(policy), policy);
   }
 
   /** Assembles the content of a stored pack, with the meanings that it was created with. */
   static Optional<PackContent> of(RequestContext request, PackTarget target, PackRow pack) {
     FrameworkHistory policy = request.data().history();
+    Optional<PackLayout> stored = pack.layout().map(PackLayout::read);
     DeclaredMeanings meanings =
-        pack.layout()
-            .map(PackLayout::read)
+        stored
             .map(
                 layout ->
                     layout.isCurrent()
@@ -82,15 +83,25 @@ record PackContent(
                             .orElse(0))
             .map(version -> DeclaredMeanings.asAt(policy, version))
             .orElseGet(() -> DeclaredMeanings.current(policy));
-    return of(request, target, pack.made(), meanings);
+    // A pack that was first laid out in an earlier way does not say which versions were scheduled.
+    FrameworkHistory known =
+        stored
+            .filter(layout -> layout.isCurrent() && !layout.repaged())
+            .map(layout -> policy.upTo(layout.meanings()))
+            .orElse(policy);
+    return of(request, target, pack.made(), meanings, known);
   }
 
   private static Optional<PackContent> of(
-      RequestContext request, PackTarget target, Instant made, DeclaredMeanings meanings) {
+      RequestContext request,
+      PackTarget target,
+      Instant made,
+      DeclaredMeanings meanings,
+      FrameworkHistory policy) {
     return target instanceof PackTarget.OfMeeting ofMeeting
         ? new MeetingViewLoader(request)
-            .of(ofMeeting.body(), ofMeeting.meeting(), made)
-            .map(view -> ofMeeting(request, ofMeeting, view, made, meanings))
+            .of(ofMeeting.body(), ofMeeting.meeting(), made, policy)
+            .map(view -> ofMeeting(request, ofMeeting, view, made, meanings, policy))
         : request
             .open(((PackTarget.OfReview) target).reference())
             .flatMap(
@@ -149,10 +160,12 @@ record PackContent(
       PackTarget.OfMeeting of,
       MeetingView view,
       Instant made,
-      DeclaredMeanings meanings) {
+      DeclaredMeanings meanings,
+      FrameworkHistory policy) {
     Optional<BusinessView> business =
-        new BusinessViewBuilder(request).asAt(of.body(), of.meeting(), made);
-    MeetingStatus then = new MeetingViewLoader(request).statusAt(view, made).orElse(view.status());
+        new BusinessViewBuilder(request).asAt(of.body(), of.meeting(), made, policy);
+    MeetingAsPacked packed = MeetingAsPacked.of(request, view, made, policy);
+    MeetingStatus then = packed.status();
     List<AgendaLine> lines = new ArrayList<>();
     List<AgendaLine> listedLater = new ArrayList<>();
     for (AgendaLine line : AgendaLine.all(view, business)) {
@@ -193,11 +206,11 @@ record PackContent(
         Optional.empty(),
         Optional.of(view),
         Ids.ofBody(of.body()),
-        view.status().bodyName() + ", " + view.status().startsAt().displayText(),
+        then.bodyName() + ", " + view.status().startsAt().displayText(),
         List.copyOf(parts.values()),
         reviews,
         passedOn,
-        Optional.of(PackMeeting.of(request, view, business, then, lines, reviews, made)),
+        Optional.of(PackMeeting.of(request, view, business, packed, lines, reviews, made)),
         List.copyOf(lines),
         Map.of(),
         meanings.version());

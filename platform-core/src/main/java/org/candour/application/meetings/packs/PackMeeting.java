@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.common.request.PartnershipData;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.business.AgendaLine;
@@ -40,8 +39,8 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.text.NameComparator;
 
 /**
- * What page 1 says of a meeting. Its time and place are kept up to date; its agenda, chair and
- * names are as they were when the pack was created.
+ * What page 1 says of a meeting. Its time and place are kept up to date; its agenda, chair,
+ * invitees and names are as they were when the pack was created.
  *
  * @param arrangements the rows for its time, place and chair
  * @param invited a row for each agency; empty for a reader who attends for one item only
@@ -82,7 +81,7 @@ record PackMeeting(
       RequestContext request,
       MeetingView view,
       Optional<BusinessView> business,
-      MeetingStatus then,
+      MeetingAsPacked packed,
       List<AgendaLine> lines,
       List<PackReview> reviews,
       Instant made) {
@@ -90,7 +89,7 @@ record PackMeeting(
     List<Row> arrangements = new ArrayList<>();
     arrangements.add(timeAndPlace(view));
     List<Passage> chairs =
-        chairs(view, then, names).map(Passage.Words::new).collect(Collectors.toList());
+        chairs(packed, names).map(Passage.Words::new).collect(Collectors.toList());
     if (!chairs.isEmpty()) {
       arrangements.add(new Row("Chair", true, "", chairs));
     }
@@ -104,11 +103,11 @@ record PackMeeting(
     }
     LocalDate day = view.status().startsAt().day();
     return new PackMeeting(
-        view.status().bodyName(),
+        packed.status().bodyName(),
         LondonTime.format(day),
         arrangements,
         items,
-        business.isPresent() ? invited(request, view, then, names) : List.of(),
+        business.isPresent() ? invited(packed, names) : List.of(),
         day.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.UK),
         decided(view, made));
   }
@@ -190,42 +189,42 @@ record PackMeeting(
   }
 
   /** Names the recorded or expected chair, or else gives the policy's rule if it has one. */
-  private static Stream<String> chairs(
-      MeetingView view, MeetingStatus then, Map<String, String> names) {
+  private static Stream<String> chairs(MeetingAsPacked packed, Map<String, String> names) {
+    MeetingStatus then = packed.status();
     Function<PersonId, String> name = person -> PersonNames.nameOf(names, person);
     if (then.chair().isPresent()) {
       return then.chair().map(name).stream();
     }
     boolean unset =
-        view.framework()
+        packed
+            .framework()
             .body(then.body())
             .filter(body -> body.chair() instanceof ChairNotSet)
             .isPresent();
     return then.items().stream()
         .filter(item -> !unset)
-        .map(item -> item.designatedChair().map(name).orElse(inBrief(item.chair(), view, then)))
+        .map(item -> item.designatedChair().map(name).orElse(inBrief(item.chair(), packed)))
         .distinct();
   }
 
   /** A rotation that takes its usual course needs no explanation. */
-  private static String inBrief(String explanation, MeetingView view, MeetingStatus then) {
+  private static String inBrief(String explanation, MeetingAsPacked packed) {
+    MeetingStatus then = packed.status();
     LocalDate day = then.startsAt().day();
-    Register register = view.framework().register();
-    return view.framework().body(then.body()).map(body -> body.chair()).orElse(null)
+    Register register = packed.framework().register();
+    return packed.framework().body(then.body()).map(body -> body.chair()).orElse(null)
                 instanceof ChairRotates rotation
             && rotation.chair(Facts.none(), day, register).message().equals(explanation)
         ? rotation.whoseTurn(day, register)
         : Sentence.capitalise(explanation);
   }
 
-  private static List<Row> invited(
-      RequestContext request, MeetingView view, MeetingStatus then, Map<String, String> names) {
-    PartnershipData data = request.data();
-    BodyFile bodyFile =
-        data.bodyFile(
-            then.body(), data.bodyJournal(then.body()), Optional.of(then.meeting()), request.now());
+  private static List<Row> invited(MeetingAsPacked packed, Map<String, String> names) {
+    BodyFile bodyFile = packed.bodyFile();
+    MeetingStatus then = packed.status();
     Set<String> advisory =
-        view.seats().stream()
+        packed.framework().body(then.body()).stream()
+            .flatMap(body -> body.seats().stream())
             .filter(seat -> !seat.countsOrVotes())
             .map(Seat::name)
             .collect(Collectors.toSet());
@@ -234,9 +233,9 @@ record PackMeeting(
     List<String> others = new ArrayList<>();
     for (Invitees.Invitee invitee : new Invitees(bodyFile, then).all()) {
       Optional<String> agency =
-          data.appointments().agenciesOf(invitee.person(), then.startsAt().day()).stream()
+          bodyFile.appointments().agenciesOf(invitee.person(), then.startsAt().day()).stream()
               .sorted()
-              .map(view.framework().register()::agencyName)
+              .map(packed.framework().register()::agencyName)
               .findFirst()
               .filter(found -> !advisory.containsAll(invitee.seats()));
       agency
