@@ -32,6 +32,9 @@ final class OptionalControls {
         .stream()
         // The case's banner is on every page, and is no part of the form.
         .filter(control -> control.closest(".cd-identity") == null)
+        // Recording an interest closes the case to a member for good, so the journey could not go
+        // on.
+        .filter(control -> !control.is("[name=do][value=interest]"))
         .filter(control -> !page.greenButtons().contains(control))
         .filter(
             control ->
