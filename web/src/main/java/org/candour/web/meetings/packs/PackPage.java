@@ -171,7 +171,7 @@ public record PackPage(
         anchor,
         part.shown() ? part.title() : "Paper not available",
         part.fromOnScreen(),
-        alone || part.isSummary() || !part.note().isEmpty(),
+        alone || part.isSummary() || !part.note().isEmpty() || differsInPdf(part),
         part.shown(),
         part.partly(),
         part.file().map(file -> href(part, file, layout)).orElse(""),
@@ -194,6 +194,11 @@ public record PackPage(
             : layout.above().replaceFirst("^(/p/[^/]+)/.*$", "$1")
                 + Urls.of("cases", part.caseReference());
     return base + Urls.of("files", file.id());
+  }
+
+  /** Whoever sends the pack must see, without unfolding anything, that the PDF lacks something. */
+  private static boolean differsInPdf(Part part) {
+    return part.place().unfit().isPresent() || !part.place().remarksAndNotes().isEmpty();
   }
 
   /** The section has the heading. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.meetings.packs.PackCopyRow.State;
 import org.candour.application.meetings.packs.PackCover;
@@ -19,6 +20,7 @@ import org.candour.application.meetings.packs.PackView;
 import org.candour.application.meetings.packs.PackView.Part;
 import org.candour.application.meetings.packs.PackView.Progress;
 import org.candour.document.write.pdf.Booklet.Place;
+import org.candour.document.write.pdf.Booklet.UnprintableReason;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.Remark;
 import org.candour.document.write.pdf.TableLayout;
@@ -166,6 +168,22 @@ class PackPageTest {
         .containsExactly(true, false, true);
     assertThat(Jsoup.parse(page(3, Optional.empty(), plain)).select("details[open] > #part-1"))
         .hasSize(1);
+  }
+
+  @Test
+  void unfolds_a_file_that_the_pdf_leaves_out_or_changes() {
+    Place whole = new Place(3, 1, List.of(), Optional.empty());
+    Place leftOut = new Place(4, 1, List.of(), Optional.of(UnprintableReason.DAMAGED));
+    Place simplified =
+        new Place(4, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED), List.of());
+    Part[] parts =
+        Stream.of(whole, leftOut, simplified)
+            .map(place -> RecordCopy.with(part(place, true), "note", ""))
+            .toArray(Part[]::new);
+
+    assertThat(Jsoup.parse(page(5, Optional.empty(), parts)).select("li > details"))
+        .extracting(paper -> paper.hasAttr("open"))
+        .containsExactly(false, true, true);
   }
 
   @Test
