@@ -50,9 +50,10 @@ class LeadIT extends BrowserTest {
         .containsSubsequence("Lead officer", "None", "Choose");
 
     grace.open("/work?list=team");
-    grace.assertShows("Martin Ellery’s task");
     screenshot(graces, "desk-team");
+    // Other tests' tasks can fill the short list on Home, so this reads the whole list.
     grace.open("/work?whose=team&due=all");
+    grace.assertShows("Martin Ellery’s task");
     grace.assertShows("Adult Hazel");
   }
 }

@@ -343,7 +343,7 @@ class KeycloakIT extends AbstractKeycloakTest {
 
     private String form(Page page) {
       page.navigate(HOME + "/refer");
-      page.locator(".cd-rows a").first().click();
+      page.locator(".cd-rows a.cd-strong").first().click();
       page.locator("#agency")
           .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(2));
       referral(page).continueUntil(shown -> shown.locator("main textarea:visible").count() > 0);
