@@ -6,6 +6,7 @@ import static org.candour.deploy.fixture.Commands.done;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProgressCommand;
@@ -75,6 +76,11 @@ class AgencyHomeTest {
         .containsExactly("Questions? Ring " + contact);
 
     send("diane-whitlock", "org-1");
+    assertThat(home().select("#sent")).as("before her declarations").isEmpty();
+    var declared =
+        new AccessCommand.MakeDeclarations(
+            JOANNA.person(), Set.of("no-conflict", "confidentiality"));
+    done(demo.casework.access().execute(JOANNA, reference, declared, CommandOptions.now()));
 
     assertThat(home().select("#sent li"))
         .singleElement()

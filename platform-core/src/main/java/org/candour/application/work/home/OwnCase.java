@@ -9,8 +9,8 @@ import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.engine.AccessEngine;
 import org.candour.engine.assessment.AgencyReturn;
-import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -46,7 +46,10 @@ public record OwnCase(
 
   private static Optional<LocalDate> returned(
       RequestContext request, RequestContext.OpenedCase opened) {
-    return Journal.of(opened.journal().entries())
+    // Working for the agency is not enough: they must be able to read its return.
+    return AccessEngine.visibleTo(
+            opened.caseFile(), opened.assessment(), opened.assessment(), request.person())
+        .journal()
         .active()
         .filter(known -> isOwnReturn(known, request, opened))
         .map(known -> known.happened().day())
