@@ -24,6 +24,7 @@ final class ComparableWording {
 
   static List<String> ofRow(List<String> cells) {
     return withMeeting(cells).stream()
+        .map(cell -> cell.replace("Outstanding at the decision: ", ""))
         .map(cell -> of(withInstructions(asChallenge(cell))))
         .toList();
   }
@@ -35,6 +36,7 @@ final class ComparableWording {
         .replaceAll("The only ([^.]+?) was not ", "0 of 1 $1 was ")
         .replaceAll("The only ([^.]+?) did not reach ", "0 of 1 $1 reached ")
         .replace("The only ", "1 of 1 ")
+        .replace("Your policy sets no quorum", "The partnership’s policy sets no quorum")
         .replaceAll("Of (\\d+ agency returns?) that came in or fell due, (\\d+) ", "$2 of $1 ")
         .replace(ReviewLists.RECOMMENDED + "\n", "")
         .replaceAll("(?m)^Recommendation: ", "")

@@ -44,6 +44,8 @@ class FrozenTablesTest {
           """
           “Rapid reviews audited”|is overdue.; The task “Audit rapid reviews”|is overdue.; The task “Audit cases”|is overdue.
           A review|has been challenged or sent back.; A review|has been sent back.; A review|is overdue.
+          Your policy sets no quorum|May; The partnership’s policy sets no quorum|May; The partnership’s policy sets no quorum|June
+          Request agency returns|May; Outstanding at the decision: Request agency returns|May; Outstanding at the decision: Send the pack|May
           Rapid reviews audited|May; Audit rapid reviews|May; Audit rapid reviews|June
           “Hold a meeting and record its attendance (missed twice)”|is overdue.|Owner: Review Group.; A meeting of the Review Group|is overdue.|It has been missed twice.; A meeting of the Review Group|is overdue.|It has been missed 3 times.
           Recommendation: Visit.¶Recommendation: Ring.; What we recommended.¶Visit.¶Ring.; What we recommended.¶Visit.
