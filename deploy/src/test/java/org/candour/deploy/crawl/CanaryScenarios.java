@@ -188,7 +188,7 @@ record CanaryScenarios(DemoUsers users) {
         UNIT, "{'do': 'declare-conflict', 'person': '@CONFLICTED', 'reason': '$CONFLICT_REASON'}");
 
     String recommend =
-        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$%s', 'actions': []}";
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$%s', 'how': 'By training.', 'actions': []}";
     CanarySteps steps = new CanarySteps(stockport);
     stockport.onCase(UNIT, recommend, Canary.PASSED_ON);
     steps.complete("discussion");

@@ -404,8 +404,8 @@ record CanarySteps(CanaryCase subject) {
     String agency = agencyOf(RESPONDENT);
     subject.onCase(
         UNIT,
-        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$RECOMMENDATION', 'actions':"
-            + " [{'measure': 'An audit.', 'what': '$ACTION', 'agency': '%s', 'person': '@RESPONDENT', 'by': '%s'},"
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': '$RECOMMENDATION',"
+            + " 'how': 'By training.', 'actions': [{'measure': 'An audit.', 'what': '$ACTION', 'agency': '%s', 'person': '@RESPONDENT', 'by': '%s'},"
             + " {'measure': 'An audit.', 'what': '$OTHER_ACTION', 'agency': '%s', 'by': '%s'}]}",
         agency,
         day(30),
@@ -658,6 +658,13 @@ record CanarySteps(CanaryCase subject) {
           "{'do': 'save-section', 'section': '%s', 'text': '$REPORT_TEXT'}",
           section);
     }
+    JsonNode report = subject.get(UNIT, subject.caseUrl() + "/reviews/review-1/report");
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'check-text', 'sections': %s, 'recordVersion': %s}",
+        report.path("uncheckedSections"),
+        report.path("recordVersion"));
     subject.post(UNIT, entries, "{'do': 'submit-report', 'chair': '@DECIDER'}");
     JsonNode submitted =
         subject.post(
