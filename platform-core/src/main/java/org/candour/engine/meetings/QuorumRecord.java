@@ -58,6 +58,13 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
         .toList();
   }
 
+  /** Whether a person had come to the meeting by an instant, even if they had left again. */
+  public boolean hadCome(PersonId person, Instant at) {
+    Presence presence = Presence.of(meeting.meeting(), bodyFile.journal(), at);
+    return Stream.concat(presence.present().stream(), presence.departed().stream())
+        .anyMatch(arrived -> arrived.person().equals(person));
+  }
+
   private Instant timeOf(Optional<KnownEntry> taken) {
     return taken.map(KnownEntry::latest).orElseGet(this::lastArrival);
   }

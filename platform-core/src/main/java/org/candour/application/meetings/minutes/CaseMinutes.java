@@ -184,7 +184,7 @@ record CaseMinutes(
       Stream<String> breaches =
           formatter.flags(entry).stream()
               .filter(flag -> flag.kind() == EntryFlag.Kind.BREACH)
-              .map(EntryFlag::says)
+              .map(flag -> MinutedFlags.restate(flag.says(), layout))
               .filter(says -> inquorate.isEmpty() || !says.contains(QuorumVerdict.NOT_QUORATE));
       passages.add(
           new Passage.Urgent(
@@ -201,7 +201,8 @@ record CaseMinutes(
         .filter(flag -> flag.kind() == EntryFlag.Kind.OVERRIDDEN)
         // An outcome that goes against the policy is flagged beside the outcome.
         .filter(flag -> !DecisionOptions.isAgainstPolicy(flag))
-        .forEach(flag -> passages.add(new Passage.Words(flag.says())));
+        .forEach(
+            flag -> passages.add(new Passage.Words(MinutedFlags.restate(flag.says(), layout))));
     passages.add(new Passage.Words("Reason for not following the procedure: " + reason.text()));
     return new Row("Procedure", true, "", passages);
   }

@@ -72,28 +72,23 @@ record ItemAttendance(MinutesGenerator of, List<Taken> taken) {
     boolean left =
         of.meeting().left().stream().anyMatch(attendee -> attendee.person().equals(person));
     List<Boolean> there = taken.stream().map(item -> item.present().contains(person)).toList();
-    if (!there.contains(true)) {
-      if (taken.isEmpty()) {
-        return left ? List.of("left early") : List.of();
-      }
-      return List.of(
-          left
-              ? "not present for any outcome"
-              : "joined after item " + taken.get(taken.size() - 1).number());
-    }
-    int first = there.indexOf(true);
+    QuorumRecord record = new QuorumRecord(of.bodyFile(), of.meeting());
+    int first = (int) taken.stream().takeWhile(item -> !record.hadCome(person, item.at())).count();
     int last = there.lastIndexOf(true);
     List<String> marks = new ArrayList<>();
     if (first > 0) {
       marks.add("joined after item " + taken.get(first - 1).number());
     }
-    for (int i = first; i < last; i++) {
+    for (int i = first; i < (left ? last : taken.size()); i++) {
       if (!there.get(i)) {
         marks.add("away for item " + taken.get(i).number());
       }
     }
-    if (left || last < taken.size() - 1) {
+    if (left && last >= 0) {
       marks.add("left after item " + taken.get(last).number());
+    } else if (left) {
+      marks.add(
+          first < taken.size() ? "left before item " + taken.get(first).number() : "left early");
     }
     return marks;
   }

@@ -14,7 +14,8 @@ public enum MinutesLayout {
   /**
    * As before, but a guest who chairs is listed once, a discussion needs no unset quorum, each item
    * says who was there if that changed, an owner comes before their agency, answers have plain
-   * labels, the quorum is given in the agenda's order, and a correction gives only what changed.
+   * labels, the quorum is given in the agenda's order, a departure from the timetable says what
+   * happened, and a correction gives only what changed.
    */
   GUEST_CHAIRS(3);
 
