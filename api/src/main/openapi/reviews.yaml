@@ -811,7 +811,7 @@ components:
         uncheckedSections: { description: "The sections that need `check-text` before sign-off." }
         recordVersion: { description: "Identifies the state of the case record, for `check-text`." }
         signedVersions: { description: "Every version that has been signed off, oldest first. Each can still be downloaded." }
-        decisionDoubts: { description: "Why a decision should be checked before the report is sent, as when a correction has left its meeting inquorate. Absent if there is no doubt, or if the caller cannot record the sending now." }
+        decisionDoubts: { description: "Why a decision in the report should be checked, as when a correction has left its meeting inquorate. Absent if there is no doubt." }
     ReviewReportVersion:
       x-record: org.candour.api.reviews.reports.ReportResponse$VersionResponse
       properties:

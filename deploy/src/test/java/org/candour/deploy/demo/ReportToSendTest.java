@@ -6,15 +6,21 @@ import static org.candour.deploy.fixture.Commands.REVIEW;
 import static org.candour.deploy.fixture.Commands.done;
 import static org.candour.deploy.fixture.Values.user;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.candour.api.reviews.reports.ReportResponse;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.deploy.RenderedPages;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.form.FormView;
+import org.candour.web.reviews.reports.ReportEditorPage;
 import org.candour.web.reviews.reports.ReportPage;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AutoClose;
@@ -51,6 +57,47 @@ class ReportToSendTest {
     assertThat(page(reference)).contains("Send the report").doesNotContain(WARNING);
     assertThat(ReportResponse.of(report(reference)).decisionDoubts()).isEmpty();
 
+    withdrawPoliceArrival(reference);
+
+    assertThat(page(reference))
+        .containsSubsequence(
+            WARNING, "/steps#again", "Send the report", "Record that the report was sent");
+    assertThat(ReportResponse.of(report(reference)).decisionDoubts().orElseThrow())
+        .isNotEmpty()
+        .allSatisfy(doubt -> assertThat(Jsoup.parse(page(reference)).text()).contains(doubt));
+  }
+
+  @Test
+  void has_the_warning_before_it_is_signed_off_and_after_it_is_sent() {
+    String reference = demo.runUntil(UNIT.partnership(), "Maisie Dunmore", line -> false);
+    withdrawPoliceArrival(reference);
+    assertThat(page(reference))
+        .contains("Not signed off yet", "Check the decision in this report.", "Not quorate");
+    assertThat(ReportResponse.of(report(reference)).decisionDoubts()).isPresent();
+    ReportView draft = report(reference);
+    assertThat(
+            RenderedPages.render(
+                "reports/editor.vm",
+                Page.of(draft.caseView().caller(), MenuSection.BUSINESS, "Report"),
+                ReportEditorPage.of(draft, "what-happened")))
+        .contains("Check the decision in this report.", "Not quorate");
+
+    var signOff =
+        new ReportCommand.SignOffReport(REVIEW, report(reference).submission().orElseThrow());
+    done(demo.casework.reports().execute(user("dudley", "marie-lennox"), reference, signOff, NOW));
+    ReportSending sending = ReportSending.of(report(reference)).orElseThrow();
+    Map<String, Value> answers = new HashMap<>();
+    sending.questions().stream()
+        .filter(question -> question.field().kind() == FieldKind.YES_NO)
+        .forEach(question -> answers.put(question.field().id(), new Value.YesNo(true)));
+    done(demo.casework.cases().execute(UNIT, reference, sending.command(answers), NOW));
+
+    assertThat(page(reference))
+        .contains("The report has been sent", "Check the decision in this report.", "Not quorate")
+        .doesNotContain(WARNING);
+  }
+
+  private static void withdrawPoliceArrival(String reference) {
     var sitting =
         demo.view(UNIT, reference).history().stream()
             .flatMap(entry -> entry.event().basedOnSitting().stream())
@@ -70,12 +117,5 @@ class ReportToSendTest {
             .sequence();
     demo.atMeeting(
         UNIT, sitting.body(), sitting.meeting(), new AttendanceCommand.CorrectAttendance(arrival));
-
-    assertThat(page(reference))
-        .containsSubsequence(
-            "Send the report", WARNING, "/steps#again", "Record that the report was sent");
-    assertThat(ReportResponse.of(report(reference)).decisionDoubts().orElseThrow())
-        .isNotEmpty()
-        .allSatisfy(doubt -> assertThat(Jsoup.parse(page(reference)).text()).contains(doubt));
   }
 }

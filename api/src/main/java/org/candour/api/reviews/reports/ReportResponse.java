@@ -8,7 +8,6 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.application.reviews.reports.ReportQuestion;
 import org.candour.application.reviews.reports.ReportSection;
-import org.candour.application.reviews.reports.ReportSending;
 import org.candour.application.reviews.reports.ReportSource;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.body.appointment.AwayPeriod;
@@ -164,7 +163,7 @@ public record ReportResponse(
         report.emptySections().stream().map(ReportSection::id).toList(),
         report.comments().unanswered(),
         report.signedVersions().stream().map(signed -> VersionResponse.of(signed, report)).toList(),
-        ReportSending.of(report).map(ReportSending::doubts).filter(doubts -> !doubts.isEmpty()));
+        Optional.of(report.doubts()).filter(doubts -> !doubts.isEmpty()));
   }
 
   private static List<SignerResponse> signers(ReportView report, List<PersonId> people) {

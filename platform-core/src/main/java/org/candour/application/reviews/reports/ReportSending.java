@@ -50,19 +50,6 @@ public record ReportSending(ReportView report, Step step) {
         .toList();
   }
 
-  /** Says why a decision in the report needs checking, as when its meeting has lost its quorum. */
-  public List<String> doubts() {
-    List<Long> decisions =
-        report.template().decisions().stream()
-            .flatMap(id -> report.review().step(id).flatMap(StepStatus::sequence).stream())
-            .toList();
-    return report.caseView().assessment().findings().stream()
-        .filter(finding -> decisions.contains(finding.sequence()))
-        .map(finding -> finding.reason().message())
-        .distinct()
-        .toList();
-  }
-
   /** Returns the questions that the user has to answer. */
   public List<PathwayQuestion> questions() {
     return applicable().filter(question -> inferred(question).isEmpty()).toList();

@@ -19,6 +19,7 @@ import org.candour.engine.access.ReportAccess;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.challenges.VisibleChallenge;
 import org.candour.engine.documents.Comments;
 import org.candour.engine.protections.RestrictedWords;
@@ -47,6 +48,19 @@ public record ReportView(
 
   public ReportView {
     sections = List.copyOf(sections);
+  }
+
+  /** Says why a decision in the report needs checking, as when its meeting has lost its quorum. */
+  public List<String> doubts() {
+    List<Long> decisions =
+        template.decisions().stream()
+            .flatMap(id -> review.step(id).flatMap(StepStatus::sequence).stream())
+            .toList();
+    return caseView.assessment().findings().stream()
+        .filter(finding -> decisions.contains(finding.sequence()))
+        .map(finding -> finding.reason().message())
+        .distinct()
+        .toList();
   }
 
   /** Who did something to the report, in which role and when. */

@@ -43,6 +43,7 @@ public record ReportEditorPage(
     SectionEditor editor,
     String draft,
     String warning,
+    DecisionDoubts doubts,
     String change,
     SignOffPanel signOff,
     TextCheckPanel check) {
@@ -58,6 +59,7 @@ public record ReportEditorPage(
         editor(report, id),
         differsFromDraft(section) ? draft(section) : "",
         warning(report),
+        DecisionDoubts.of(report),
         Optional.ofNullable(report.unchecked().needs().get(id)).map(check::describe).orElse(""),
         SignOffPanel.of(report),
         check);

@@ -32,7 +32,6 @@ public record SendingForm(ReportSending sending) {
    * The form's view model.
    *
    * @param closes see {@link #closingWarning}; empty if there is none
-   * @param doubts see {@link ReportSending#doubts}
    * @param stepHref the step's own page, if it needs more than this form asks; otherwise empty
    * @param answeredNo the questions that the report does not answer
    */
@@ -41,8 +40,6 @@ public record SendingForm(ReportSending sending) {
       String alsoTold,
       String recordedAs,
       String closes,
-      List<String> doubts,
-      String doubtsHref,
       String stepHref,
       List<Question> questions,
       List<String> answeredNo) {}
@@ -55,8 +52,6 @@ public record SendingForm(ReportSending sending) {
         Sentence.and(sending.alsoTold()),
         sending.step().doneName(),
         closingWarning(report.caseView(), report.review(), sending.step()).orElse(""),
-        sending.doubts(),
-        caseUrl + "/steps#again",
         sending.step().needsOnlyAnswers()
             ? ""
             : CaseHeader.stepsUrl(caseUrl, report.review().review())
