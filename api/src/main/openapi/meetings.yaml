@@ -1191,7 +1191,7 @@ components:
             option: { type: string, maxLength: 200, description: The outcome that was proposed. }
             answers: { $ref: "#/components/schemas/AnswerMap" }
     CorrectAttendance:
-      description: Withdraws an incorrect arrival, by its sequence number in the body's journal. Requires `If-Match`.
+      description: Withdraws an incorrect arrival, departure or turn in the chair at this meeting, by its sequence number in the body's journal. To undo the withdrawal of an arrival, report `arrive` with the original time in `happened`. Requires `If-Match`.
       allOf:
         - $ref: "#/components/schemas/Terms"
         - type: object

@@ -351,7 +351,7 @@ class MeetingTest {
       assertMessages(
           full.by(PeopleFixtures.MANAGER)
               .isRefused(new CorrectionEvent.Corrected(1, "withdrawn", Map.of())),
-          "You can only withdraw a record of who arrived or who chaired.");
+          "You can only withdraw a record of who arrived, left or chaired.");
     }
   }
 

@@ -32,6 +32,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * Handles attendance commands for one meeting: arrivals, departures, taking the chair, declaring an
@@ -93,8 +94,23 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
       BodyFile bodyFile,
       PartnershipData.StoredJournal journal) {
     JournalEvent withdrawn = Corrected.withdrawalOf(correctAttendance.sequence());
+    List<JournalEntry> accepted = work.accept(bodyFile, journal, withdrawn);
+    EventTime happened =
+        bodyFile
+            .journal()
+            .find(correctAttendance.sequence())
+            .filter(
+                known -> known.event() instanceof AttendanceEvent e && e.meeting().equals(meeting))
+            .map(KnownEntry::happened)
+            .orElseThrow(
+                () ->
+                    RollbackException.refused(
+                        Reason.integrity(
+                                "place", "That entry is not part of this meeting’s attendance.")
+                            .withRemedy("Select the entry that is wrong.")));
     return updateCases(
-        work.append(journal, work.accept(bodyFile, journal, withdrawn)), (item, settled) -> true);
+        work.append(journal, accepted),
+        (item, settled) -> !settled.last().isBefore(happened.start()));
   }
 
   /**

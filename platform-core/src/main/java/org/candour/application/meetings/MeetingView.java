@@ -2,6 +2,7 @@ package org.candour.application.meetings;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.quorum.QuorumVerdict;
@@ -163,13 +165,30 @@ public record MeetingView(
     return !now.isBefore(LondonTime.endOf(status.startsAt().day()));
   }
 
+  /** Returns the history without the entries that have been withdrawn. */
+  public Stream<JournalEntry> standingHistory() {
+    Map<Long, Long> withdrawals = withdrawals();
+    return history.stream().filter(entry -> !withdrawals.containsKey(entry.sequence()));
+  }
+
+  /** Returns the sequence number of each withdrawal, by that of the entry which it withdrew. */
+  public Map<Long, Long> withdrawals() {
+    Map<Long, Long> withdrawals = new HashMap<>();
+    for (JournalEntry entry : history) {
+      if (entry.effective() && entry.event() instanceof Corrected corrected) {
+        withdrawals.put(corrected.sequence(), entry.sequence());
+      }
+    }
+    return withdrawals;
+  }
+
   /**
    * Returns when a change to a person's attendance takes effect if it is entered afterwards: at the
-   * start of the meeting, or after whatever is already recorded about them.
+   * start of the meeting, or after whatever still stands in the record about them.
    */
   public EventTime timeOfCorrection(PersonId person, boolean takesChair) {
     Stream<EventTime> recorded =
-        history.stream()
+        standingHistory()
             .filter(
                 entry ->
                     (takesChair && entry.event() instanceof AttendanceEvent.ChairTaken)

@@ -10,6 +10,8 @@ import org.candour.domain.tenancy.PersonId;
 public sealed interface AttendanceEvent extends JournalEvent {
   String meeting();
 
+  PersonId person();
+
   /** A person joined the meeting. */
   @Stored("arrived")
   record Arrived(

@@ -10,6 +10,7 @@ import org.candour.domain.journal.AgendaEvent.InvitationEnded;
 import org.candour.domain.journal.AgendaEvent.InvitedToItem;
 import org.candour.domain.journal.AgendaEvent.ItemConcluded;
 import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.AttendanceEvent.Departed;
@@ -344,13 +345,11 @@ record BodyEventValidator(
 
   private void validateCorrection(Corrected corrected) {
     Optional<KnownEntry> known = bodyFile.journal().find(corrected.sequence());
-    boolean withdrawable =
-        known
-            .map(k -> k.event() instanceof Arrived || k.event() instanceof ChairTaken)
-            .orElse(false);
+    boolean withdrawable = known.filter(k -> k.event() instanceof AttendanceEvent).isPresent();
     if (!withdrawable || !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addViolation(
-          Reason.integrity("place", "You can only withdraw a record of who arrived or who chaired.")
+          Reason.integrity(
+                  "place", "You can only withdraw a record of who arrived, left or chaired.")
               .withRemedy("Select the entry that is wrong."));
     } else if (known.map(KnownEntry::withdrawn).orElse(false)) {
       result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));

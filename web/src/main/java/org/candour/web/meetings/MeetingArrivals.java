@@ -2,16 +2,10 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.AttendanceClass;
-import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
-import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.common.Urls;
@@ -22,33 +16,10 @@ public record MeetingArrivals(MeetingView view, String address) {
   public record Row(long sequence, String name, String message, String href) {}
 
   public List<Row> list() {
-    return standing()
+    return view.standingHistory()
         .filter(e -> e.event() instanceof Arrived a && at(a))
         .map(e -> row(e, (Arrived) e.event()))
         .toList();
-  }
-
-  /**
-   * Returns the entries to withdraw if a person never came: their arrivals and turns in the chair.
-   */
-  public List<Long> entriesOf(PersonId person) {
-    return standing()
-        .filter(
-            e ->
-                (e.event() instanceof Arrived a && a.person().equals(person))
-                    || (e.event() instanceof AttendanceEvent.ChairTaken turn
-                        && turn.person().equals(person)))
-        .map(JournalEntry::sequence)
-        .toList();
-  }
-
-  private Stream<JournalEntry> standing() {
-    Set<Long> withdrawn =
-        view.history().stream()
-            .filter(e -> e.effective() && e.event() instanceof Corrected)
-            .map(e -> ((Corrected) e.event()).sequence())
-            .collect(Collectors.toSet());
-    return view.history().stream().filter(e -> !withdrawn.contains(e.sequence()));
   }
 
   Optional<Row> find(long sequence) {

@@ -29,7 +29,10 @@ public sealed interface AttendanceCommand extends MeetingCommand {
   @CommandLabel("Record who chaired a meeting")
   record TakeChair(PersonId person) implements AttendanceCommand {}
 
-  /** Withdraws an incorrect arrival, identified by its sequence number in the body's journal. */
+  /**
+   * Withdraws an incorrect arrival, departure or turn in the chair, identified by its sequence
+   * number in the body's journal.
+   */
   @Stored("CorrectAttendance")
   @CommandLabel("Correct attendance at a meeting")
   record CorrectAttendance(@Stored("place") long sequence) implements AttendanceCommand {

@@ -16,11 +16,10 @@ import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
-import org.candour.web.meetings.MeetingArrivals;
-import org.candour.web.meetings.MeetingPage;
 
 /**
  * The submitted attendance table, as the commands that bring the record into line with it. A row
@@ -112,7 +111,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
   private boolean willBePresent(Candidate candidate) {
     return data.is(ADDED, candidate.person())
         || whereToSave(candidate)
-            .map(where -> where.mode().isPresent())
+            .map(where -> where.mode().isPresent() || where == Whereabouts.JOINED)
             .orElseGet(
                 () -> Roll.findPresent(view(), new PersonId(candidate.person())).isPresent());
   }
@@ -144,7 +143,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
       Optional<Whereabouts> where = Whereabouts.of(data.text(field));
       if (data.is(ADDED, candidate.person())) {
         MeetingMode mode = where.flatMap(Whereabouts::mode).orElse(view().status().mode());
-        arrival(candidate, mode, addedAs(), ADDED).ifPresent(changes::add);
+        changes.addAll(arrival(candidate, mode, addedAs(), false, ADDED));
       } else {
         whereToSave(candidate).ifPresent(saved -> changes.addAll(changes(candidate, saved, field)));
       }
@@ -154,17 +153,17 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
 
   private List<Change> changes(Candidate candidate, Whereabouts where, String field) {
     if (where.mode().isPresent()) {
-      return arrival(candidate, where.mode().get(), Optional.empty(), field).stream().toList();
+      return arrival(candidate, where.mode().get(), Optional.empty(), true, field);
     }
     PersonId person = new PersonId(candidate.person());
+    PersonAttendance recorded = new PersonAttendance(view(), person);
+    if (where == Whereabouts.JOINED) {
+      MeetingMode mode = recorded.lastArrival().map(Arrived::mode).orElse(view().status().mode());
+      return arrival(candidate, mode, Optional.empty(), false, field);
+    }
     List<Change> changes = new ArrayList<>();
     if (where != Whereabouts.LEFT) {
-      for (long entry :
-          new MeetingArrivals(view(), MeetingPage.address(view())).entriesOf(person)) {
-        changes.add(
-            new Change(
-                new AttendanceCommand.CorrectAttendance(entry), CommandOptions.now(), field));
-      }
+      changes.addAll(recorded.withdraw(field));
     } else if (Roll.findPresent(view(), person).isPresent()) {
       CommandOptions options =
           new DepartureTimes(screen)
@@ -183,20 +182,41 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
     return changes;
   }
 
-  private Optional<Change> arrival(
-      Candidate candidate, MeetingMode mode, Optional<AttendanceClass> chosen, String field) {
+  /**
+   * Returns the changes that make a person present.
+   *
+   * @param undoes whether an absence that replaced their attendance was a mistake
+   */
+  private List<Change> arrival(
+      Candidate candidate,
+      MeetingMode mode,
+      Optional<AttendanceClass> chosen,
+      boolean undoes,
+      String field) {
     PersonId person = new PersonId(candidate.person());
+    PersonAttendance recorded = new PersonAttendance(view(), person);
     Optional<Attendee> present = Roll.findPresent(view(), person);
+    Optional<Arrived> earlier =
+        recorded.lastArrival().filter(arrived -> chosen.isEmpty() && !field.equals(ADDED));
     AttendanceClass capacity =
-        chosen.or(() -> present.map(Attendee::as)).orElse(Roll.defaultClass(candidate));
+        chosen
+            .or(() -> present.map(Attendee::as))
+            .or(() -> earlier.map(Arrived::as))
+            .orElse(Roll.defaultClass(candidate));
+    AttendanceCommand.Arrive arrival =
+        new AttendanceCommand.Arrive(person, capacity, mode, earlier.flatMap(Arrived::seat));
+    if (data.is(FROM_START, "yes")) {
+      return recorded.fromStart(arrival, field);
+    }
+    if (undoes && recorded.canBeRestored()) {
+      return recorded.restore(arrival, field);
+    }
     if (present
         .filter(attendee -> attendee.mode() == mode && attendee.as() == capacity)
         .isPresent()) {
-      return Optional.empty();
+      return List.of();
     }
-    AttendanceCommand.Arrive arrival =
-        new AttendanceCommand.Arrive(person, capacity, mode, Optional.empty());
-    return Optional.of(
+    return List.of(
         new Change(
             present.isPresent() ? new AttendanceCommand.ChangeAttendance(arrival) : arrival,
             options(person, false),
@@ -213,7 +233,7 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
    * suggested is skipped if they are absent or have yet to declare. Where the policy names an
    * agency, its member is not known until the first save.
    */
-  Optional<Change> chair() {
+  List<Change> chair() {
     return data.person(CHAIR)
         .or(
             () ->
@@ -227,7 +247,12 @@ record AttendanceForm(MeetingScreen screen, FormData data) {
                         && view().undeclaredCases(person).isEmpty()))
         .map(
             person ->
-                new Change(new AttendanceCommand.TakeChair(person), options(person, true), CHAIR));
+                isEdited(CHAIR) && data.is(FROM_START, "yes")
+                    ? new PersonAttendance(view(), person).chairFromStart(CHAIR)
+                    : List.of(
+                        new Change(
+                            new AttendanceCommand.TakeChair(person), options(person, true), CHAIR)))
+        .orElse(List.of());
   }
 
   /** Returns the form without the table's saved fields, which then show the record again. */

@@ -2,8 +2,8 @@ package org.candour.web.meetings.sitting;
 
 import jakarta.ws.rs.NotFoundException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.candour.application.cases.access.AccessService;
@@ -18,8 +18,8 @@ import org.candour.web.common.form.FormData;
 
 /**
  * Saves the attendance table. Each arrival, departure and declaration is a command of its own, so a
- * refusal does not affect the others. The declarations and the chair depend on who is present, so
- * they wait until every row has been accepted.
+ * refusal does not affect the other rows. The declarations and the chair depend on who is present,
+ * so they wait until every row has been accepted.
  *
  * @param reload loads the meeting again, with the same item open
  */
@@ -30,26 +30,37 @@ record AttendanceSaver(
   record Result(MeetingScreen screen, List<FieldError> errors) {}
 
   Result save(MeetingScreen before, FormData data) {
-    List<FieldError> errors = new ArrayList<>();
     AttendanceForm form = new AttendanceForm(before, data);
     List<AttendanceForm.Change> changes = form.changes();
-    MeetingView latest = before.view();
-    for (AttendanceForm.Change change : changes) {
-      Outcome<MeetingView> outcome = execute(latest, change);
-      errors.addAll(refusals(outcome, change.control()));
-      if (outcome instanceof Outcome.Done<MeetingView> done) {
-        latest = done.result();
-      }
-    }
+    List<FieldError> errors = new ArrayList<>(apply(before.view(), changes));
     if (!errors.isEmpty()) {
       return new Result(reload.get(), errors);
     }
     form.declared().forEach(person -> errors.addAll(declare(before.view(), person)));
     MeetingScreen arrived = changes.isEmpty() && form.declared().isEmpty() ? before : reload.get();
-    Optional<AttendanceForm.Change> chair = new AttendanceForm(arrived, data).chair();
-    chair.ifPresent(
-        change -> errors.addAll(refusals(execute(arrived.view(), change), change.control())));
-    return new Result(chair.isPresent() ? reload.get() : arrived, errors);
+    List<AttendanceForm.Change> chair = new AttendanceForm(arrived, data).chair();
+    errors.addAll(apply(arrived.view(), chair));
+    return new Result(chair.isEmpty() ? arrived : reload.get(), errors);
+  }
+
+  /** The changes of one field build on each other, so they stop at the first refusal. */
+  private List<FieldError> apply(MeetingView before, List<AttendanceForm.Change> changes) {
+    List<FieldError> errors = new ArrayList<>();
+    Set<String> refused = new HashSet<>();
+    MeetingView latest = before;
+    for (AttendanceForm.Change change : changes) {
+      if (refused.contains(change.control())) {
+        continue;
+      }
+      Outcome<MeetingView> outcome = execute(latest, change);
+      errors.addAll(refusals(outcome, change.control()));
+      if (outcome instanceof Outcome.Done<MeetingView> done) {
+        latest = done.result();
+      } else {
+        refused.add(change.control());
+      }
+    }
+    return errors;
   }
 
   private Outcome<MeetingView> execute(MeetingView view, AttendanceForm.Change change) {

@@ -68,6 +68,13 @@ public record AttendanceTable(
       String interests,
       String withdraws) {}
 
+  /** Whether a row offers both to undo an absence and to record that the person has just joined. */
+  public boolean offersUndo() {
+    return rows.stream()
+        .flatMap(row -> row.places().stream())
+        .anyMatch(place -> place.value().equals(Whereabouts.JOINED.code()));
+  }
+
   static AttendanceTable of(MeetingScreen screen, FormData data) {
     MeetingView view = screen.view();
     Roll roll = new Roll(screen);

@@ -37,6 +37,7 @@ public record QuorumCard(
     String saved,
     List<String> rules,
     List<ReasonView> sources) {
+  private static final String WHEN_TAKEN = "The minutes give the quorum when the item was taken.";
 
   /** The quorum is judged, and shown as a failure, only once the meeting is under way. */
   static QuorumCard of(MeetingScreen screen) {
@@ -58,11 +59,14 @@ public record QuorumCard(
     if (judged && !verdict.allows()) {
       look = taken ? "plain" : "short";
       heading = (taken ? "Not quorate now" : "Not quorate") + forItem;
-      summary = taken ? "The minutes give the quorum when the item was taken." : remedy(verdict);
+      summary = taken ? WHEN_TAKEN : remedy(verdict);
     } else if (judged && verdict.state() == QuorumVerdict.State.QUORATE) {
       look = "met";
-      heading = "Quorate" + forItem;
-      summary = Sentence.capitalise(verdict.message().replaceFirst("^Quorate[:.] ?", ""));
+      heading = (taken ? "Quorate now" : "Quorate") + forItem;
+      summary =
+          taken
+              ? WHEN_TAKEN
+              : Sentence.capitalise(verdict.message().replaceFirst("^Quorate[:.] ?", ""));
     } else if (verdict.state() == QuorumVerdict.State.NOT_SET || verdict.needs().isEmpty()) {
       heading = "Chair";
       summary = sitting.chairRule();

@@ -95,6 +95,9 @@ record Roll(MeetingScreen screen) {
   /** Apologies that were sent stay on the record, so they take the place of Absent. */
   List<Whereabouts> choices(PersonId person) {
     List<Whereabouts> choices = new ArrayList<>(List.of(Whereabouts.ROOM, Whereabouts.ONLINE));
+    if (!view().isOver(screen.now()) && new PersonAttendance(view(), person).canBeRestored()) {
+      choices.add(Whereabouts.JOINED);
+    }
     if (came(person)) {
       choices.add(Whereabouts.LEFT);
     }

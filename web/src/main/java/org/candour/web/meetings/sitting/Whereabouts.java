@@ -9,6 +9,7 @@ import org.candour.domain.body.MeetingMode;
 enum Whereabouts {
   ROOM("In the room"),
   ONLINE("Online"),
+  JOINED("Just joined"),
   LEFT("Left early"),
   APOLOGIES("Apologies"),
   AWAY("Absent");
@@ -35,12 +36,12 @@ enum Whereabouts {
     return label;
   }
 
-  /** Returns how the person attends, or empty if they do not. */
+  /** Returns how the person attends, or empty if this choice does not say. */
   Optional<MeetingMode> mode() {
     return switch (this) {
       case ROOM -> Optional.of(MeetingMode.IN_ROOM);
       case ONLINE -> Optional.of(MeetingMode.REMOTE);
-      case LEFT, APOLOGIES, AWAY -> Optional.empty();
+      case JOINED, LEFT, APOLOGIES, AWAY -> Optional.empty();
     };
   }
 }

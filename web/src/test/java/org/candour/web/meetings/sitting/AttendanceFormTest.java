@@ -90,8 +90,8 @@ class AttendanceFormTest {
   @Test
   void saves_a_suggested_chair_only_if_they_are_present() {
     assertThat(submitted(CasePageFixture.NOW, "chair", present, "was", "chair=" + present).chair())
-        .map(AttendanceForm.Change::command)
-        .contains(new AttendanceCommand.TakeChair(new PersonId(present)));
+        .extracting(AttendanceForm.Change::command)
+        .containsExactly(new AttendanceCommand.TakeChair(new PersonId(present)));
     assertThat(submitted(CasePageFixture.NOW, "chair", absent, "was", "chair=" + absent).chair())
         .isEmpty();
   }
@@ -101,8 +101,8 @@ class AttendanceFormTest {
     PersonId due = meeting.status().items().get(0).mayChair().get(0);
 
     assertThat(submitted(CasePageFixture.NOW, "suggested", "yes").chair())
-        .map(AttendanceForm.Change::command)
-        .contains(new AttendanceCommand.TakeChair(due));
+        .extracting(AttendanceForm.Change::command)
+        .containsExactly(new AttendanceCommand.TakeChair(due));
   }
 
   @Test
