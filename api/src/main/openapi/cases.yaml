@@ -2962,6 +2962,7 @@ components:
             response: { type: string, enum: [accepted, not-accepted, met-another-way, superseded] }
             reason: { type: string, maxLength: 20000, description: "Required unless it is accepted." }
             supersededBy: { type: string, maxLength: 200, description: The recommendation that replaces it. }
+            reworded: { type: boolean, description: "Whether `supersededBy` is the same recommendation in new words, which then takes its actions, response, themes and findings. It must be a later recommendation of the same review." }
     DeclineActionTime:
       description: "Declines an owner's request for more time. To agree, use `change-action`. Business unit only."
       allOf:

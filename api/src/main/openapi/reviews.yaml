@@ -737,7 +737,7 @@ components:
         recommendations:
           type: array
           maxItems: 20
-          description: Replaces the whole list, in the section that `listsRecommendations`. Omit to keep it.
+          description: Replaces the whole list, in the section that `listsRecommendations`. Omit to keep it. Each is matched to an earlier recommendation by the likeness of its words.
           items:
             type: object
             required: [text]

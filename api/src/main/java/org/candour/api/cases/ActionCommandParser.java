@@ -66,7 +66,8 @@ public final class ActionCommandParser {
         json.text("recommendation"),
         json.oneOf("response", WireCodes.all(Response.class), Response.ACCEPTED),
         json.optionalNarrative("reason"),
-        json.optionalText("supersededBy"));
+        json.optionalText("supersededBy"),
+        json.optionalFlag("reworded").orElse(false));
   }
 
   static CaseCommand setMeasure(JsonRequest json, Framework framework) {

@@ -60,15 +60,18 @@ record ActionEventMapper(CommandContext context, PartnershipData.StoredJournal j
                   .orElse(Map.of())));
     }
     if (command instanceof ActionCommand.AnswerRecommendation answer) {
+      Map<String, Value> answers = new HashMap<>();
+      answer
+          .reason()
+          .ifPresent(
+              reason ->
+                  answers.putAll(text(ActionPlanEvent.RecommendationAnswered.REASON, reason)));
+      if (answer.reworded()) {
+        answers.put(ActionPlanEvent.RecommendationAnswered.REWORDED, new Value.YesNo(true));
+      }
       return List.of(
           new ActionPlanEvent.RecommendationAnswered(
-              answer.recommendation(),
-              answer.response(),
-              answer.supersededBy(),
-              answer
-                  .reason()
-                  .map(reason -> text(ActionPlanEvent.RecommendationAnswered.REASON, reason))
-                  .orElse(Map.of())));
+              answer.recommendation(), answer.response(), answer.supersededBy(), answers));
     }
     if (command instanceof ActionCommand.SetMeasure set) {
       return List.of(

@@ -38,7 +38,24 @@ public sealed interface ReportEvent extends JournalEvent {
      */
     public static final String RECOMMENDATION = "report-recommendation-";
 
+    /**
+     * Followed by a recommendation's number, the key for the number that its box had in the list
+     * before this one. It is left out if that is not known.
+     */
+    public static final String EARLIER_BOX = "earlier-box-of-recommendation-";
+
+    /** Stands for the earlier number of a box that has just been added. */
+    public static final int NEW_BOX = 0;
+
     public static final int MOST_RECOMMENDATIONS = 20;
+
+    /** Returns the number that a recommendation's box had before, if the entry records it. */
+    public Optional<Integer> earlierBoxOf(int number) {
+      return Optional.ofNullable(answers.get(EARLIER_BOX + number))
+          .map(Value::open)
+          .filter(Value.Whole.class::isInstance)
+          .map(box -> Math.toIntExact(((Value.Whole) box).amount()));
+    }
 
     /** Whether the section's answers take the place of what its draft would copy. */
     public boolean replacesCopies() {

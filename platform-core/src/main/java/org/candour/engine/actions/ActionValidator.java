@@ -453,6 +453,43 @@ public record ActionValidator(
               .withRemedy("Close them first, or accept the recommendation."));
     }
     answered.supersededBy().ifPresent(other -> validateReplacement(answered, other));
+    if (answered.answers().containsKey(RecommendationAnswered.REWORDED)) {
+      validateNewWords(answered);
+    }
+  }
+
+  /** New words always follow the words that they replace, so rewordings cannot form a loop. */
+  private void validateNewWords(RecommendationAnswered answered) {
+    ActionPlan plan = now.plan();
+    ActionPlan.Recommendation earlier =
+        plan.recommendation(answered.recommendation()).orElseThrow();
+    if (answered.supersededBy().isEmpty()) {
+      result.addViolation(
+          Reason.input(REPLACEMENT, "Select the recommendation that has the new words."));
+    }
+    Optional<ActionPlan.Recommendation> later =
+        answered.supersededBy().flatMap(plan::recommendation);
+    if (later.isEmpty() || answered.comesFromReport()) {
+      return;
+    }
+    List<ActionPlan.Recommendation> both = List.of(earlier, later.get());
+    if (later.get().sequence() < earlier.sequence()
+        || !later.get().review().equals(earlier.review())) {
+      result.addViolation(
+          Reason.input(
+              REPLACEMENT, "The new words must be a later recommendation of the same review."));
+    } else if (plan.response(later.get())
+            .or(() -> plan.response(earlier))
+            .equals(Optional.of(Response.NOT_ACCEPTED))
+        && both.stream()
+            .flatMap(made -> plan.actionsFor(Optional.of(made.recommendation())).stream())
+            .anyMatch(action -> action.state().isOpen())) {
+      result.addViolation(
+          Reason.integrity(
+                  REPLACEMENT,
+                  "One of these recommendations was not accepted, and the other has open actions.")
+              .withRemedy("Close the actions first, or accept the recommendation."));
+    }
   }
 
   private void validateReplacement(RecommendationAnswered answered, String other) {

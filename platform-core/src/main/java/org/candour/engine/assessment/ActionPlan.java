@@ -110,6 +110,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     Map<String, Recommendation> recommendations = new LinkedHashMap<>();
     Map<String, ActionStatus> actions = new LinkedHashMap<>();
     Map<String, RecommendationAnswered> reworded = new HashMap<>();
+    Map<String, Recommendation> beforeResponse = new HashMap<>();
     for (KnownEntry known : journal) {
       JournalEvent event = known.event();
       if (event instanceof ProposalEvent.ProposalAdopted adopted) {
@@ -135,7 +136,16 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
       } else if (event instanceof RecommendationAnswered answered) {
         if (answered.rewordedAs().isPresent()) {
           reworded.put(answered.recommendation(), answered);
+          if (!answered.comesFromReport()) {
+            // It was taken for superseded, which its new words must not inherit.
+            recommendations.computeIfPresent(
+                answered.recommendation(),
+                (id, made) -> made.isSuperseded() ? beforeResponse.getOrDefault(id, made) : made);
+          }
         } else {
+          Optional.ofNullable(recommendations.get(answered.recommendation()))
+              .filter(made -> !made.isSuperseded())
+              .ifPresent(made -> beforeResponse.put(made.recommendation(), made));
           recommendations.computeIfPresent(
               answered.recommendation(), (id, made) -> made.answered(answered));
         }

@@ -275,9 +275,10 @@ public record CaseEntryFormatter(
         .filter(f -> fields.stream().noneMatch(known -> known.id().equals(f.id())))
         .forEach(fields::add);
     values.keySet().stream()
-        // neither a format nor the withdrawal marker is an answer
+        // a format, the withdrawal marker and a box's earlier number are not answers
         .filter(id -> !id.equals(Markup.FORMAT))
         .filter(id -> !id.equals(CorrectionEvent.Corrected.WITHDRAWN))
+        .filter(id -> !id.startsWith(ReportEvent.ReportSectionSaved.EARLIER_BOX))
         // the entry's text names the proposed outcome
         .filter(id -> !id.equals(Disagreement.PROPOSED) || Disagreement.in(entry.event()).isEmpty())
         .filter(id -> fields.stream().noneMatch(f -> f.id().equals(id)))

@@ -65,6 +65,9 @@ public final class FrameworkNames {
         || id.startsWith(ReportEvent.ReportSectionSaved.RECOMMENDATION)) {
       return "Recommendation " + id.substring(id.lastIndexOf('-') + 1);
     }
+    if (id.startsWith(ReportEvent.ReportSectionSaved.EARLIER_BOX)) {
+      return "Earlier number of recommendation " + id.substring(id.lastIndexOf('-') + 1);
+    }
     Optional<String> box =
         ReportEvent.ReportSectionSaved.questionOf(id).filter(ReportBoxIds::isBox);
     if (box.isPresent()) {

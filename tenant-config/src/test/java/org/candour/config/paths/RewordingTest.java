@@ -228,4 +228,47 @@ class RewordingTest {
         .contains("Recommendation 2 needs an action");
     assertThat(summaries()).hasSize(2);
   }
+
+  private static JournalEvent newWords(String id, Optional<String> by) {
+    return new RecommendationAnswered(
+        id,
+        Response.SUPERSEDED,
+        by,
+        Map.of(
+            RecommendationAnswered.REASON,
+            new Value.Text("Invented."),
+            RecommendationAnswered.REWORDED,
+            CaseDriver.yes()));
+  }
+
+  @Test
+  void can_be_recorded_afterwards_only_with_later_words_that_can_take_the_actions() {
+    driver.does(action("action-1", FIRST), recommended(SECOND));
+    driver.does(response(SECOND, Response.NOT_ACCEPTED, Optional.empty()));
+
+    assertThat(driver.refused(newWords(FIRST, Optional.empty()))).contains("has the new words");
+    assertThat(driver.refused(newWords(SECOND, Optional.of(FIRST)))).contains("a later");
+    assertThat(driver.refused(newWords(FIRST, Optional.of(SECOND)))).contains("not accepted");
+  }
+
+  @Test
+  void is_undone_by_withdrawing_the_entry_that_joined_the_two() {
+    driver.does(action("action-1", FIRST), recommended(SECOND));
+    driver.does(newWords(FIRST, Optional.of(SECOND)));
+    assertThat(plan().actionsFor(Optional.of(SECOND))).hasSize(1);
+
+    driver.does(
+        new CorrectionEvent.Corrected(
+            driver.journal().get(driver.journal().size() - 1).sequence(),
+            CorrectionEvent.Corrected.WITHDRAWN,
+            Map.of(
+                CorrectionEvent.Corrected.WITHDRAWN,
+                CaseDriver.yes(),
+                "why",
+                new Value.Text("They differ.")),
+            Optional.empty()));
+
+    assertThat(plan().latestWordings()).hasSize(2);
+    assertThat(plan().actionsFor(Optional.of(FIRST))).hasSize(1);
+  }
 }

@@ -91,15 +91,29 @@ public sealed interface ActionCommand extends CaseCommand {
   record AnswerAction(String action, boolean accepts, Optional<String> text)
       implements ActionCommand {}
 
-  /** Records the partnership's response to a recommendation. */
+  /**
+   * Records the partnership's response to a recommendation.
+   *
+   * @param reworded whether its replacement is the same recommendation in new words, and so takes
+   *     its actions
+   */
   @Stored("AnswerRecommendation")
   @CommandLabel("Respond to a recommendation")
   record AnswerRecommendation(
       String recommendation,
       ActionPlanEvent.RecommendationAnswered.Response response,
       Optional<String> reason,
-      Optional<String> supersededBy)
-      implements ActionCommand {}
+      Optional<String> supersededBy,
+      boolean reworded)
+      implements ActionCommand {
+    public AnswerRecommendation(
+        String recommendation,
+        ActionPlanEvent.RecommendationAnswered.Response response,
+        Optional<String> reason,
+        Optional<String> supersededBy) {
+      this(recommendation, response, reason, supersededBy, false);
+    }
+  }
 
   /** Adds or replaces an action's measure of success. */
   @Stored("SetMeasure")

@@ -23,6 +23,8 @@ public sealed interface ReportCommand extends Command {
    * @param markdown the format of the text. With answers and no text, it makes the answers replace
    *     what the section would copy from the record
    * @param recommendations the whole list; empty to leave it as it is
+   * @param earlierBoxes by each recommendation's number, the number that its box had in the saved
+   *     list, or 0 for a new box. One that is left out is recognised by its words
    */
   @Stored("SaveReportSection")
   @CommandLabel("Save a section of a report")
@@ -33,10 +35,26 @@ public sealed interface ReportCommand extends Command {
       long revision,
       Map<String, String> answers,
       boolean markdown,
-      Optional<List<String>> recommendations)
+      Optional<List<String>> recommendations,
+      Map<Integer, Integer> earlierBoxes)
       implements ReportCommand {
     public SaveReportSection {
       answers = answers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(answers));
+      earlierBoxes =
+          earlierBoxes == null
+              ? Map.of()
+              : Collections.unmodifiableMap(new TreeMap<>(earlierBoxes));
+    }
+
+    public SaveReportSection(
+        String review,
+        String section,
+        Optional<String> text,
+        long revision,
+        Map<String, String> answers,
+        boolean markdown,
+        Optional<List<String>> recommendations) {
+      this(review, section, text, revision, answers, markdown, recommendations, Map.of());
     }
 
     public SaveReportSection(

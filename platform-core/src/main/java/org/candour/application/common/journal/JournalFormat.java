@@ -165,6 +165,7 @@ public final class JournalFormat {
             .addMixIn(HistoryCommand.RemoveHistory.class, KeepFiguresMixin.class)
             .addMixIn(ReportEvent.ReportRedirected.class, ReportRedirectedMixin.class)
             .addMixIn(ReportCommand.SaveReportSection.class, SaveSectionMixin.class)
+            .addMixIn(ActionCommand.AnswerRecommendation.class, AnswerRecommendationMixin.class)
             .addMixIn(PeriodReportCommand.WriteSection.class, TextFormatMixin.class)
             .addMixIn(ScrutinyAuditCommand.SaveScrutinyReport.class, TextFormatMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
@@ -350,6 +351,15 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     Map<String, String> answers();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<Integer, Integer> earlierBoxes();
+  }
+
+  /** Omits what is not set, to match requests serialised before the field existed. */
+  interface AnswerRecommendationMixin {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+    boolean reworded();
   }
 
   /** Omits an empty list, to match requests serialised before the field existed. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds which earlier recommendation each one in a report continues. The report's boxes have no
- * identity, and removing one moves the rest, so they are matched by their words alone.
+ * Matches recommendations by the likeness of their words. It is a guess, for a list that was saved
+ * without boxes, as the API saves one.
  */
 final class CorrectedWords {
   private static final double LEAST_LIKENESS = 0.6;

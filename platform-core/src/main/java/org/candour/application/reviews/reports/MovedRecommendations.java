@@ -39,7 +39,8 @@ record MovedRecommendations(List<String> items) {
         save.revision(),
         answers,
         save.markdown(),
-        save.recommendations());
+        save.recommendations(),
+        save.earlierBoxes());
   }
 
   private String from(String heading, ReportText text) {

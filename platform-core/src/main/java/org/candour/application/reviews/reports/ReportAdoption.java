@@ -81,8 +81,13 @@ record ReportAdoption(CommandContext context, RequestContext.OpenedCase opened, 
             .distinct()
             .toList();
     List<Adopted> adopted = standing();
+    List<JournalEntry> history = opened.journal().entries();
     Map<Integer, Integer> continued =
-        CorrectedWords.match(adopted.stream().map(Adopted::words).toList(), wanted);
+        new RecommendationOrigins(
+                report.review().review(),
+                history,
+                RestrictedContent.in(history).words()::withholdFrom)
+            .match(adopted.stream().map(Adopted::words).toList(), wanted);
     Set<String> known = otherwiseKnown();
     List<Adopted> removed = new ArrayList<>(adopted);
     long count = recommended().count();
@@ -105,6 +110,7 @@ record ReportAdoption(CommandContext context, RequestContext.OpenedCase opened, 
     }
     removed.stream()
         .filter(was -> !was.latest().needsNoAction())
+        .filter(was -> !wanted.contains(was.latest().text().displayText()))
         .forEach(was -> events.add(superseded(was, Optional.empty())));
     return events;
   }

@@ -207,15 +207,26 @@ record ReportEventMapper(ReportView report) {
                 typed.stream().map(ReportText::normalise).filter(item -> !item.isEmpty()).toList())
         .filter(
             items -> !items.equals(section.map(ReportSection::recommendations).orElse(List.of())))
-        .ifPresent(items -> putRecommendations(items, changed));
+        .ifPresent(items -> putRecommendations(command, changed));
     return changed;
   }
 
-  private static void putRecommendations(List<String> items, Map<String, Value> answers) {
+  private static void putRecommendations(
+      ReportCommand.SaveReportSection command, Map<String, Value> answers) {
     String key = ReportEvent.ReportSectionSaved.RECOMMENDATION;
     answers.put(key + 1, new Value.Nil());
-    for (int index = 0; index < items.size(); index++) {
-      answers.put(key + (index + 1), value(items.get(index)));
+    List<String> typed = command.recommendations().orElseThrow();
+    int number = 0;
+    for (int index = 0; index < typed.size(); index++) {
+      String item = ReportText.normalise(typed.get(index));
+      if (!item.isEmpty()) {
+        number++;
+        answers.put(key + number, value(item));
+        Integer box = command.earlierBoxes().get(index + 1);
+        if (box != null) {
+          answers.put(ReportEvent.ReportSectionSaved.EARLIER_BOX + number, new Value.Whole(box));
+        }
+      }
     }
   }
 

@@ -26,10 +26,17 @@ import org.junit.jupiter.api.Test;
 class ReportAdoptionTest {
   private static final String AUDIT = "The hospital should audit discharges.";
   private static final String SHARE = "The police should share notices.";
+  private static final String BOX = "Pharmacies should offer a lockable box.";
+  private static final String STORAGE =
+      "The ICB should make sure that every take-home dose comes with safe storage.";
 
   private ReportFixture at;
 
   private void list(String... items) {
+    listInBoxes(Map.of(), items);
+  }
+
+  private void listInBoxes(Map<Integer, Integer> earlierBoxes, String... items) {
     long revision = at.view("manager").status().revision("analysis");
     done(
         at.execute(
@@ -41,7 +48,8 @@ class ReportAdoptionTest {
                 revision,
                 Map.of(),
                 true,
-                Optional.of(List.of(items)))));
+                Optional.of(List.of(items)),
+                earlierBoxes)));
   }
 
   private List<String> adopted() {
@@ -226,5 +234,73 @@ class ReportAdoptionTest {
 
     assertThat(adopted()).containsExactly(AUDIT);
     assertThat(tasks()).isOne();
+  }
+
+  private List<String> wordsWithActions() {
+    ActionPlan plan = plan();
+    return plan.actions().stream()
+        .map(action -> plan.recommendation(action.recommendation().orElseThrow()).orElseThrow())
+        .map(made -> made.text().displayText())
+        .toList();
+  }
+
+  @Test
+  void follows_a_box_through_every_save_however_much_its_words_change(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith(AUDIT, BOX);
+    agreeActionFor("recommendation-2");
+
+    listInBoxes(Map.of(1, 2), "Doses need locking away.");
+    listInBoxes(Map.of(1, 1, 2, 0), STORAGE, SHARE);
+    // Words that are cut and pasted into each other's boxes are still themselves.
+    listInBoxes(Map.of(1, 1, 2, 2), SHARE, STORAGE);
+    at.signOff();
+
+    assertThat(wordsWithActions()).containsExactly(STORAGE);
+    assertThat(plan().recommendations())
+        .filteredOn(made -> made.isSuperseded() && made.rewordedAs().isEmpty())
+        .extracting(made -> made.text().displayText())
+        .containsExactly(AUDIT);
+  }
+
+  @Test
+  void takes_a_new_box_for_a_new_recommendation_however_alike_its_words(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith(BOX);
+    agreeActionFor("recommendation-1");
+
+    listInBoxes(Map.of(1, 0), "Hospitals should offer a lockable box.");
+    at.signOff();
+
+    assertThat(wordsWithActions()).containsExactly(BOX);
+    assertThat(plan().latestWordings()).hasSize(2);
+  }
+
+  @Test
+  void lets_the_business_unit_join_a_rewording_that_was_missed(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith(BOX);
+    agreeActionFor("recommendation-1");
+    at.onCase(
+        "manager",
+        new ActionCommand.AnswerRecommendation(
+            "recommendation-1", Response.ACCEPTED, Optional.empty(), Optional.empty()));
+    signWith(STORAGE);
+    assertThat(wordsWithActions()).containsExactly(BOX);
+
+    at.onCase(
+        "manager",
+        new ActionCommand.AnswerRecommendation(
+            "recommendation-1",
+            Response.SUPERSEDED,
+            Optional.of("It was reworded."),
+            Optional.of("recommendation-2"),
+            true));
+    signWith(STORAGE, AUDIT);
+
+    assertThat(wordsWithActions()).containsExactly(STORAGE);
+    assertThat(plan().latestWordings())
+        .map(plan()::response)
+        .containsExactly(Optional.of(Response.ACCEPTED), Optional.empty());
   }
 }

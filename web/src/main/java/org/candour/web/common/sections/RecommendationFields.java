@@ -22,10 +22,34 @@ public record RecommendationFields(List<String> saved) {
   /** Marks a form whose boxes hold suggestions that have not been saved. */
   private static final String UNCONFIRMED = "unconfirmed";
 
+  /** Followed by a box's name, the hidden field that says which saved words it was opened with. */
+  private static final String OPENED = "opened-";
+
+  /** What that field holds for a box that the user added. */
+  private static final String ADDED = "new";
+
+  /**
+   * A box with words in it.
+   *
+   * @param opened a hash of the saved words that it was opened with, which still finds them if a
+   *     colleague has moved them
+   */
+  public record Box(String words, String opened) {
+    /** Returns the number that it has in a saved list; empty if those words are no longer there. */
+    Optional<Integer> numberIn(List<String> saved) {
+      if (opened.equals(ADDED)) {
+        return Optional.of(ReportEvent.ReportSectionSaved.NEW_BOX);
+      }
+      int index = saved.stream().map(SectionInput::hashOf).toList().indexOf(opened);
+      return index < 0 ? Optional.empty() : Optional.of(index + 1);
+    }
+  }
+
   /** Returns the list to save. */
-  static Optional<List<String>> typed(FormData data) {
+  static Optional<List<Box>> typed(FormData data) {
+    Stream<Box> added = added(data).stream().map(words -> new Box(words, ADDED));
     return data.fields().containsKey(NEW)
-        ? Optional.of(Stream.concat(boxes(data).stream(), added(data).stream()).toList())
+        ? Optional.of(Stream.concat(boxes(data).stream(), added).toList())
         : Optional.empty();
   }
 
@@ -48,7 +72,8 @@ public record RecommendationFields(List<String> saved) {
   }
 
   FormData withSaved(FormData data) {
-    return showing(data, saved);
+    return showing(
+        data, saved.stream().map(words -> new Box(words, SectionInput.hashOf(words))).toList());
   }
 
   /** Keeps the user's own list in a form that shows a colleague's version too. */
@@ -56,17 +81,23 @@ public record RecommendationFields(List<String> saved) {
     return typed(sent).map(items -> showing(form, items)).orElse(form);
   }
 
-  private static FormData showing(FormData data, List<String> items) {
+  private static FormData showing(FormData data, List<Box> items) {
     FormData form = data.with(NEW, "").with(UNCONFIRMED, "");
-    form.fields().keySet().removeIf(name -> name.startsWith(ITEM));
+    form.fields()
+        .keySet()
+        .removeIf(name -> name.startsWith(ITEM) || name.startsWith(OPENED + ITEM));
     for (int index = 0; index < items.size(); index++) {
-      form.fields().putSingle(ITEM + (index + 1), items.get(index));
+      form.fields().putSingle(ITEM + (index + 1), items.get(index).words());
+      form.fields().putSingle(OPENED + ITEM + (index + 1), items.get(index).opened());
     }
     return form;
   }
 
-  private static List<String> boxes(FormData data) {
-    return names(data).map(name -> words(data, name)).filter(item -> !item.isEmpty()).toList();
+  private static List<Box> boxes(FormData data) {
+    return names(data)
+        .map(name -> new Box(words(data, name), data.text(OPENED + name)))
+        .filter(box -> !box.words().isEmpty())
+        .toList();
   }
 
   private static List<String> added(FormData data) {

@@ -21,13 +21,13 @@ import org.candour.web.common.form.QuestionControls;
  *
  * @param text Markdown; empty if the form has no such box, or asks for the record's draft instead
  * @param answers Markdown, by question id
- * @param recommendations empty if the form has no list
+ * @param listed the boxes of recommendations; empty if the form has no list
  * @param revision that of the section when the form was opened
  */
 public record SectionInput(
     Optional<String> text,
     Map<String, String> answers,
-    Optional<List<String>> recommendations,
+    Optional<List<RecommendationFields.Box>> listed,
     long revision) {
 
   public static final String TEXT = "text";
@@ -48,6 +48,22 @@ public record SectionInput(
         answers,
         RecommendationFields.typed(data),
         QuestionControls.numberOrZero(data.text(REVISION)));
+  }
+
+  /** Returns the recommendations; empty if the form has no list. */
+  public Optional<List<String>> recommendations() {
+    return listed.map(boxes -> boxes.stream().map(RecommendationFields.Box::words).toList());
+  }
+
+  /** Returns, by each recommendation's number, the number that its box has in the saved list. */
+  public Map<Integer, Integer> earlierBoxes(List<String> saved) {
+    List<RecommendationFields.Box> boxes = listed.orElse(List.of());
+    Map<Integer, Integer> earlier = new TreeMap<>();
+    for (int index = 0; index < boxes.size(); index++) {
+      int number = index + 1;
+      boxes.get(index).numberIn(saved).ifPresent(was -> earlier.put(number, was));
+    }
+    return earlier;
   }
 
   /** Keeps every tab, since even the first or last may mark an empty cell. */
@@ -80,14 +96,18 @@ public record SectionInput(
   }
 
   boolean hasBoxes() {
-    return text.isPresent() || !answers.isEmpty() || recommendations.isPresent();
+    return text.isPresent() || !answers.isEmpty() || listed.isPresent();
   }
 
   String hash() {
     StringBuilder typed = new StringBuilder(ReportText.normalise(text.orElse("")));
     answers.values().forEach(answer -> typed.append('\0').append(answer));
-    recommendations.orElse(List.of()).forEach(item -> typed.append('\0').append(item));
-    byte[] bytes = typed.toString().getBytes(StandardCharsets.UTF_8);
+    recommendations().orElse(List.of()).forEach(item -> typed.append('\0').append(item));
+    return hashOf(typed.toString());
+  }
+
+  static String hashOf(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return HexFormat.of().formatHex(HashChain.commitment(new byte[0], bytes));
   }
 }

@@ -37,6 +37,7 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
   private static final Control<String> REASON =
       optional(question(RecommendationAnswered.REASON, "Reason", FieldKind.NARRATIVE))
           .map(Value::displayText);
+  private static final Control<Boolean> REWORDED = Control.checkbox("reworded");
 
   public record View(
       FormFrame frame, String recommendation, List<Option> responses, List<Option> replacements) {}
@@ -44,7 +45,7 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
   FormFlow flow() {
     FormFlow flow = FormFlow.of(form -> page()).controls(RESPONSE, REASON);
     if (!replacements().isEmpty()) {
-      flow.controls(supersededBy());
+      flow.controls(supersededBy(), REWORDED);
     }
     return flow.acceptingPastEvent();
   }
@@ -54,7 +55,8 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
         recommendation.recommendation(),
         RecommendationAnswered.Response.valueOf(RESPONSE.get(data)),
         REASON.find(data),
-        supersededBy().find(data).filter(id -> !id.equals(NONE)));
+        supersededBy().find(data).filter(id -> !id.equals(NONE)),
+        REWORDED.get(data));
   }
 
   private Control<String> supersededBy() {

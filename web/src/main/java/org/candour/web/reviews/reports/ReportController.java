@@ -265,7 +265,14 @@ public class ReportController extends AbstractTaskController {
       text = Optional.empty(); // so that it still follows the record
     }
     return new ReportCommand.SaveReportSection(
-        review, section.id(), text, input.revision(), answers, true, input.recommendations());
+        review,
+        section.id(),
+        text,
+        input.revision(),
+        answers,
+        true,
+        input.recommendations(),
+        input.earlierBoxes(section.recommendations()));
   }
 
   private static boolean isUnchanged(ReportText shown, String typed) {

@@ -214,4 +214,32 @@ class SectionFlowTest {
     assertThat(shown.all(name)).containsExactly("a", "b");
     assertThat(saved).containsExactly("a c", "");
   }
+
+  @Test
+  void knows_each_recommendations_box_after_a_removal_a_split_and_a_colleagues_save() {
+    List<String> before = List.of("Audit.", "Train.", "Share.");
+    List<String> colleagues = List.of("Listen.", "Audit.", "Train.");
+    SectionFlow<String> flow =
+        new SectionFlow<>(
+            text ->
+                editor(text)
+                    .listing(new RecommendationFields(text.isEmpty() ? before : colleagues)),
+            FLOW.pages());
+    List<Map<Integer, Integer>> boxes = new ArrayList<>();
+    SectionFlow.Saver<String> saver =
+        (input, options) -> {
+          boxes.add(input.earlierBoxes(input.revision() == 0 ? before : colleagues));
+          return new Outcome.Changed<>("Theirs");
+        };
+    FormData typed =
+        formIn(flow.show("", FormData.empty()))
+            .with("report-recommendation-1", "")
+            .with("report-recommendation-2", "Run a course.")
+            .with("recommendations", "1. Visit.\n2. Ring.");
+
+    FormData split = formIn(flow.submit("", typed, saver));
+    flow.submit("Theirs", formIn(flow.submit("", split, saver)), saver);
+
+    assertThat(boxes).containsExactly(Map.of(1, 2, 2, 3, 3, 0, 4, 0), Map.of(1, 3, 3, 0, 4, 0));
+  }
 }
