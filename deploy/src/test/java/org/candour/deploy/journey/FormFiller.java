@@ -161,7 +161,7 @@ record FormFiller(Story story, InstantSource clock, Supplier<String> outsider, b
 
   private static String word(long number) {
     StringBuilder word = new StringBuilder("e");
-    for (long left = number; word.length() < 10; left /= SYLLABLES.size()) {
+    for (long left = number; word.length() < 13; left /= SYLLABLES.size()) {
       word.append(SYLLABLES.get((int) (left % SYLLABLES.size())));
     }
     return word.toString();
