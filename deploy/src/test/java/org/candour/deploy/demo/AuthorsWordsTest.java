@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The words of a report's author")
 class AuthorsWordsTest {
   private static final TenantUser UNIT = user("dudley", "angela-dunn");
-  private static final String MARK = "(?s).*(by the author|Edited ).*";
+  private static final String MARK = "(?s).*by the author.*";
   private static final String OWN = "Zebra";
 
   @AutoClose private static final DemoFixture demo = DemoFixture.withPeople("dudley");

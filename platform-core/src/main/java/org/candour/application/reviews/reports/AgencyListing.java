@@ -4,15 +4,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.cases.papers.AgencyReplies;
 import org.candour.application.cases.papers.AgencyReply;
 import org.candour.application.common.sections.ReportText;
 import org.candour.document.write.pdf.Passage;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.ReportBoxIds;
 
 /** Lists every agency that was asked for a return or took part, with the text of its box. */
@@ -26,9 +25,8 @@ record AgencyListing(ReportMaterial material, ReportSection section) {
     for (AgencyReplies kind : material.replies()) {
       List<Passage.Labelled.Row> rows = new ArrayList<>();
       for (AgencyReply reply : kind.replies()) {
-        List<String> note = new ArrayList<>(List.of(reply.note()));
-        Optional.ofNullable(parts.remove(reply.name())).ifPresent(note::addAll);
-        rows.addAll(rows(reply, String.join("\n", note).strip(), written));
+        List<String> ways = Optional.ofNullable(parts.remove(reply.name())).orElse(List.of());
+        rows.addAll(rows(reply, ways, written));
       }
       passages.add(new Passage.Note(kind.sentence()));
       kind.unconfirmedSentence().map(Passage.Urgent::new).ifPresent(passages::add);
@@ -69,7 +67,9 @@ record AgencyListing(ReportMaterial material, ReportSection section) {
   }
 
   /** An agency that answered several requests has its text beside the first. */
-  private List<Passage.Labelled.Row> rows(AgencyReply reply, String note, Set<String> written) {
+  private List<Passage.Labelled.Row> rows(
+      AgencyReply reply, List<String> ways, Set<String> written) {
+    String note = margin(reply.note(), ways);
     if (reply.kind() == AgencyReply.Kind.NOTHING) {
       return List.of(row(reply, note, List.of(new Passage.Urgent(reply.sentence(material.day())))));
     }
@@ -85,12 +85,19 @@ record AgencyListing(ReportMaterial material, ReportSection section) {
         .copies()
         .additionsTo(box.get())
         .map(runs -> withAdditions(reply, note, runs))
-        .orElseGet(() -> List.of(opening(reply, edited(note), box.get().text())));
+        .orElseGet(() -> List.of(opening(reply, margin(edited(reply), ways), box.get().text())));
   }
 
-  private String edited(String note) {
-    JournalEntry save = Objects.requireNonNull(material.status().edits().get(section.id()));
-    return (note + "\n" + AuthorsWords.edited(save)).strip();
+  /** Puts the other ways in which an agency took part below the source of its words. */
+  private static String margin(String source, List<String> ways) {
+    return (source + "\n" + String.join("\n", ways)).strip();
+  }
+
+  /** Without written answers, the box started with the agency's replies to later questions. */
+  private static String edited(AgencyReply reply) {
+    return reply.kind() == AgencyReply.Kind.ANSWERS
+        ? AuthorsWords.editedFrom("the return", reply.day().map(LondonTime::formatShort))
+        : reply.note() + "\n" + AuthorsWords.EDITED;
   }
 
   private List<Passage.Labelled.Row> withAdditions(

@@ -19,10 +19,21 @@ import org.candour.engine.reports.ReviewAnswer;
  */
 record AuthorsWords(ReportMaterial material, ReportTemplate.Section section) {
   static final String ADDED = "Added by the author";
+  static final String EDITED = "Edited by the author";
   static final String UPDATED = "Updated by the author";
 
-  /** Returns the note for a copy that was changed in a save. */
-  static String edited(JournalEntry save) {
+  /**
+   * Returns the note for a copy that the author has changed. It takes the place of the source's own
+   * note, which would credit the source with every word.
+   *
+   * @param source as a sentence has it, such as "the return"
+   */
+  static String editedFrom(String source, Optional<String> date) {
+    return EDITED + ", from " + source + date.map(" of "::concat).orElse("");
+  }
+
+  /** Returns the note that a version in an earlier layout keeps for a changed copy. */
+  static String editedOn(JournalEntry save) {
     return "Edited " + LondonTime.formatShort(LondonTime.dayOf(save.metadata().recorded()));
   }
 

@@ -137,9 +137,14 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
     JournalEntry edit = material.status().edits().get(section.id());
     // The source's date would be wrong for what the author has brought up to date.
     boolean updated = material.isPlain() && present && text.edited();
+    boolean rewritten = material.isPlain() && !present && text.edited() && edit != null;
     List<String> note = new ArrayList<>();
     if (updated && edit != null) {
       note.add("As at " + day(edit));
+    } else if (rewritten) {
+      note.add(
+          AuthorsWords.editedFrom(
+              inSentence(answer, from), Optional.of(date).filter(any -> source.isDated())));
     } else if (present) {
       note.add(
           from
@@ -152,8 +157,8 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
     } else if (material.isPlain() && isAskedAtSeveralSteps(answer)) {
       note.add(from);
     }
-    if (text.edited() && edit != null) {
-      note.add(updated ? AuthorsWords.UPDATED : AuthorsWords.edited(edit));
+    if (text.edited() && edit != null && !rewritten) {
+      note.add(updated ? AuthorsWords.UPDATED : AuthorsWords.editedOn(edit));
     } else if (present) {
       material
           .lastCheck(section.id())
@@ -166,6 +171,15 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
         String.join("\n", note),
         text.source(),
         text.passages());
+  }
+
+  /** Words the name of a source to follow "from". A step's name is the policy's, so is quoted. */
+  private String inSentence(ReviewAnswer answer, String name) {
+    return switch (answer.origin()) {
+      case AGENCY, FACT, REFERRAL, REFERRAL_NOTE -> "the " + Sentence.uncapitalise(name);
+      case DECISION -> isAskedAtSeveralSteps(answer) ? "“" + name + "”" : "the decision";
+      case OTHER_STEP -> "“" + name + "”";
+    };
   }
 
   /** Several decisions' answers have the same label, so the margin says whose each is. */

@@ -70,7 +70,8 @@ class ReportBoxesTest {
     assertThat(rows(printed).get(1).note()).isEqualTo("Added by the author");
     assertThat(rows(printed).get(1).passages())
         .containsExactly(new Passage.Words("Teacher: She was quiet."));
-    assertThat(rows(printed).get(0).note()).contains("Referral, ", "Edited ");
+    assertThat(rows(printed).get(0).note())
+        .matches("Edited by the author, from the referral of \\d+ Jan 2026");
     assertThat(rows(printed).get(0).passages())
         .containsExactly(new Passage.Words("A fall downstairs."));
   }
@@ -127,5 +128,37 @@ class ReportBoxesTest {
     assertThat(ofPolice(at))
         .as("what an author took out stays out")
         .containsExactly(new Passage.Words("Sent a return."));
+  }
+
+  @Test
+  void name_the_author_beside_an_agency_whose_words_were_changed(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    assertThat(noteOfPolice(at)).matches("Return, \\d+ Jan 2026\nMade the referral");
+
+    done(save(at, "agencies", Optional.empty(), Map.of(POLICE, "Seen twice. That was poor.")));
+
+    assertThat(noteOfPolice(at))
+        .matches("Edited by the author, from the return of \\d+ Jan 2026\nMade the referral");
+  }
+
+  private static String noteOfPolice(ReportFixture at) {
+    return rows(section(at, "agencies").passages()).stream()
+        .filter(row -> row.label().equals("Northshire Police"))
+        .findFirst()
+        .orElseThrow()
+        .note();
+  }
+
+  @Test
+  void keep_the_mark_that_an_earlier_layout_gave_to_a_changed_copy(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    done(save(at, "facts", Optional.of("Referral: A fall downstairs."), Map.of()));
+    done(at.save("manager", "analysis", "Nothing was shared.", 0));
+    at.check("manager");
+
+    at.submitInLayout(5);
+
+    assertThat(rows(section(at, "facts").passages()).get(0).note())
+        .matches("Referral, \\d+ Jan 2026\nEdited \\d+ Jan 2026");
   }
 }
