@@ -86,7 +86,7 @@ class ChallengeNoticeTest {
             request,
             reference,
             "Reviews that are late")
-        .doesNotContain("Record the answer", "Quill");
+        .doesNotContain("Record the answer", "Quill", "This is for");
     assertThat(demo.casework.boardOverview().view(unit, Optional.empty()).orElseThrow().toString())
         .contains(reference + ": answer the scrutineer’s disagreement with the decision");
 

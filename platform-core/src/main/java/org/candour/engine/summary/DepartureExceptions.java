@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
@@ -81,7 +82,8 @@ record DepartureExceptions(ReviewWork work) {
         entry.entry().verdict().marks().stream()
             .flatMap(flag -> detail(pathway, entry, flag).stream())
             .distinct()
-            .map(detail -> ReviewWork.settledAtOnce(detail, step, entry));
+            .map(detail -> ReviewWork.settledAtOnce(detail, step, entry))
+            .map(item -> withRules(item, pathway, entry));
     List<String> absent = absentPartners(pathway, entry);
     return absent.isEmpty()
         ? flagged
@@ -90,6 +92,34 @@ record DepartureExceptions(ReviewWork work) {
             Stream.of(
                 ReviewWork.settledAtOnce(Detail.WITHOUT_PARTNER, step, entry)
                     .about(Sentence.and(absent))));
+  }
+
+  /** Quotes the policy as it was at the time. A flag's own words may give details of the case. */
+  private ExceptionItem withRules(ExceptionItem item, ReviewStatus pathway, KnownEntry entry) {
+    if (item.detail() != Detail.OVERRIDE_AT_DECISION
+        && item.detail() != Detail.OVERRIDE_ELSEWHERE) {
+      return item;
+    }
+    Optional<Framework> policy =
+        work.caseFile().frameworks().version(entry.entry().metadata().framework());
+    List<String> rules =
+        entry.entry().verdict().marks().stream()
+            .filter(flag -> detail(pathway, entry, flag).equals(Optional.of(item.detail())))
+            .flatMap(flag -> flag.rule().stream())
+            .flatMap(id -> policy.map(framework -> framework.rules().get(id)).stream())
+            .map(rule -> "“" + rule.text() + "”")
+            .distinct()
+            .toList();
+    if (rules.isEmpty()) {
+      return item;
+    }
+    boolean one = rules.size() == 1;
+    String task =
+        (one ? " It was" : " They were") + " set aside for the task “" + item.subject() + "”.";
+    return item.about(
+        (one ? "The rule says: " : "The rules say: ")
+            + String.join(" ", rules)
+            + (item.subject().isEmpty() ? "" : task));
   }
 
   private Optional<Detail> detail(ReviewStatus pathway, KnownEntry entry, EntryFlag flag) {

@@ -11,8 +11,8 @@ import org.candour.engine.validation.KnownEntry;
  * comes from the framework or the service.
  *
  * @param step the id of its step; empty if it has none
- * @param subject what it is about: its step's name, the partners who were absent, or the work that
- *     was not done
+ * @param subject what it is about: its step's name, the partners who were absent, the work that was
+ *     not done, or the rules that were set aside
  * @param owner who owed the work, or made the decision
  * @param arose the day on which it counts
  * @param timing its dates, if it is about a time limit or a dated return

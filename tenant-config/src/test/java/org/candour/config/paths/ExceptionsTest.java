@@ -804,4 +804,29 @@ class ExceptionsTest {
     assertThat(items(referredLateAndReportedOn("2026-03-18")))
         .noneMatch(item -> item.subject().contains("late referral"));
   }
+
+  @Test
+  void a_rule_that_was_set_aside_is_quoted_from_the_policy_without_the_reason() {
+    Framework policy =
+        PolicyFixtures.parse(
+            POLICY.replace(
+                "file: { duty: File, who: manager, rule: NS-01,",
+                "file: { duty: File, who: manager, after: [notify], rule: NS-02,"
+                    + " says: Notify before filing., cites: Handbook,"
+                    + " level: refuse unless a reason is given,"));
+    CaseDriver early =
+        CaseDriver.of(policy)
+            .post("manager")
+            .by("manager")
+            .refers("local", "police", Map.of(), Map.of());
+
+    early.because("Invented.").does(early.done("file"));
+
+    assertThat(items(early))
+        .map(item -> ExceptionLine.of(item, policy))
+        .map(line -> line.title() + ". " + line.note())
+        .containsExactly(
+            "A rule was set aside. The rule says: “Notify before filing.”"
+                + " It was set aside for the task “File”.");
+  }
 }

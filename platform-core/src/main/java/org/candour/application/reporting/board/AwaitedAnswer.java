@@ -10,6 +10,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.OwingParty;
 
 /** A challenge that a group or role must answer, such as a disagreement with its decision. */
 record AwaitedAnswer(LateItem review, LateItem.Line task) {
@@ -35,6 +36,10 @@ record AwaitedAnswer(LateItem review, LateItem.Line task) {
                     Stream.<Owner>of(new Owner.OfBody(body, body), new Owner.ChairOf(body, body))),
         framework.posts().values().stream()
             .map(post -> new Owner.HolderOf(post.id(), post.name())));
+  }
+
+  OwingParty answerer() {
+    return task.answerer().orElseThrow();
   }
 
   String when(LocalDate day) {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.reporting.exceptions.ExceptionCounts;
@@ -211,16 +212,24 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
             .distinct()
             .toList();
     MatterTitles titles = new MatterTitles(request, summaries, copy.circulated());
+    List<AwaitedAnswer> answers = waiting.answers(late, decisions).toList();
     List<FirstPage.Request> requests =
         Stream.of(
-                waiting.answers(late, decisions).map(this::toDecide),
+                answers.stream().map(this::toDecide),
                 decisions.stream()
                     .map(decision -> toDecide(decision, titles, raised.contains(decision))),
                 waiting.closures(late).map(this::toDecide))
             .flatMap(Function.identity())
             .toList();
     String deciders =
-        group.map(this::groupName).orElse("the board") + (raised.isEmpty() ? "" : " or the board");
+        Stream.of(
+                Stream.of(group.map(this::groupName).orElse("the board")),
+                answers.stream().flatMap(answer -> officer(answer.answerer()).stream()),
+                decisions.stream().flatMap(decision -> officer(decision.owner()).stream()),
+                raised.stream().map(decision -> officer(decision.owner()).orElse("the board")))
+            .flatMap(Function.identity())
+            .distinct()
+            .collect(Collectors.joining(" or "));
     LateList listed = without(decisions, late);
 
     LateProgress progress = LateProgress.read(request, summaries, listed);
@@ -264,9 +273,9 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
                 + late.droppedSince()
                     .map(day -> " at or since the meeting on " + Sentence.day(day))
                     .orElse("")
-                + ". It leaves out any case that a conflict of interest, a blind step or a blind audit hides from "
+                + ". It leaves out any case that is hidden from "
                 + copy.readers()
-                + ". Late work stays overdue if its date is moved, and a delay does not stop the clock. A line for several actions gives the oldest date."
+                + ", either because of a conflict of interest or to keep an audit or a second opinion independent. Late work stays overdue if its date is moved, and a delay does not stop the clock. A line for several actions gives the oldest date."
                 + (shown(figures).isEmpty() ? "" : " " + counting(period))));
     return blocks;
   }
@@ -328,7 +337,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
     return new FirstPage.Request(
         decision.name(),
         titles.name(decision.review()),
-        forBoard ? "For the board." : "",
+        forOfficer(decision.owner()).orElse(forBoard ? "For the board." : ""),
         decision.when(summaries.day()),
         decision.isOverdue(summaries.day()),
         List.of(new CountedRow(decision.review(), summaries.day())),
@@ -339,7 +348,7 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
     return new FirstPage.Request(
         answer.task().name(),
         answer.review().label(),
-        "",
+        forOfficer(answer.answerer()).orElse(""),
         answer.when(summaries.day()),
         false,
         sources(answer.review()),
@@ -355,6 +364,18 @@ public record PaperDrafter(RequestContext request, ReviewSummaries summaries, bo
         false,
         sources(closure.action()),
         closure.action().path());
+  }
+
+  /** Names a chair or the holder of a post, whose decision is not their group's. */
+  private Optional<String> officer(OwingParty owner) {
+    boolean group =
+        framework().bodies().keySet().stream()
+            .anyMatch(body -> new Owner.OfBody(body, body).code().equals(owner.code()));
+    return group ? Optional.empty() : Optional.of(owner.inSentence(framework()));
+  }
+
+  private Optional<String> forOfficer(OwingParty owner) {
+    return officer(owner).map(name -> "This is for " + name + " to decide.");
   }
 
   /** Returns what the board must decide in a group's own business, other than its reports. */

@@ -28,6 +28,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.OwingParty;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.engine.tasks.Task;
 
@@ -76,6 +77,10 @@ final class WaitingItems {
       Optional<LocalDate> due,
       boolean target,
       LocalDate since) {
+
+    OwingParty owner() {
+      return OwingParty.of(step.owner());
+    }
 
     boolean isOverdue(LocalDate day) {
       return !target && due.filter(day::isAfter).isPresent();

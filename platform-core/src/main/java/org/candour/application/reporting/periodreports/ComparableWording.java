@@ -19,12 +19,20 @@ final class ComparableWording {
   private static final Pattern OWNER = Pattern.compile("Owner: (.+)\\.");
   private static final Pattern TO_DO = Pattern.compile("(?<=To do: )[^(]+(?= \\()");
   private static final Pattern REFERRAL = Pattern.compile("“([^“”]+)” referral");
+  private static final Pattern DECIDER =
+      Pattern.compile("This is for .+? to decide\\.|For the board\\.");
+  private static final Pattern RULE_SET_ASIDE =
+      Pattern.compile(
+          "(?s)^The rules? says?: “.*?”(?: (?:It was|They were) set aside for the task “(.+)”\\.)?$");
 
   private ComparableWording() {}
 
   static List<String> ofRow(List<String> cells) {
     return withMeeting(cells).stream()
         .map(cell -> cell.replace("Outstanding at the decision: ", ""))
+        // Releases up to 1.3.0 gave neither a decision's owner nor the rule that was set aside.
+        .map(cell -> DECIDER.matcher(cell).replaceAll("").strip())
+        .map(cell -> RULE_SET_ASIDE.matcher(cell).replaceAll("$1"))
         .map(cell -> of(withInstructions(asChallenge(cell))))
         .toList();
   }
@@ -35,6 +43,7 @@ final class ComparableWording {
         .replaceAll(name -> Matcher.quoteReplacement(PolicyWords.referralNamed(name.group(1))))
         .replaceAll("The only ([^.]+?) was not ", "0 of 1 $1 was ")
         .replaceAll("The only ([^.]+?) did not reach ", "0 of 1 $1 reached ")
+        .replaceAll("^(This paper asks|For) .+ (to|to decide)$", "$1 its deciders $2")
         .replace("The only ", "1 of 1 ")
         .replace("Your policy sets no quorum", "The partnership’s policy sets no quorum")
         .replaceAll("Of (\\d+ agency returns?) that came in or fell due, (\\d+) ", "$2 of $1 ")

@@ -46,6 +46,10 @@ class FrozenTablesTest {
           A review|has been challenged or sent back.; A review|has been sent back.; A review|is overdue.
           Your policy sets no quorum|May; The partnership’s policy sets no quorum|May; The partnership’s policy sets no quorum|June
           Request agency returns|May; Outstanding at the decision: Request agency returns|May; Outstanding at the decision: Send the pack|May
+          Decide|May; The rule says: “Wait.” It was set aside for the task “Decide”.|May; The rule says: “Wait.” It was set aside for the task “Publish”.|May
+          Decide|May; The rules say: “Wait.” “Ask.” They were set aside for the task “Decide”.|May; The rule says: “Wait.” It was set aside for the task “Decide”.|June
+          Endorse|Due 1 May.; Endorse|This is for the Independent Chair to decide. Due 1 May.; Endorse|This is for the Independent Chair to decide. Due 2 May.
+          Endorse|Review 1. For the board.; Endorse|Review 1. This is for the Independent Chair to decide.; Endorse|Review 2. This is for the Independent Chair to decide.
           Rapid reviews audited|May; Audit rapid reviews|May; Audit rapid reviews|June
           “Hold a meeting and record its attendance (missed twice)”|is overdue.|Owner: Review Group.; A meeting of the Review Group|is overdue.|It has been missed twice.; A meeting of the Review Group|is overdue.|It has been missed 3 times.
           Recommendation: Visit.¶Recommendation: Ring.; What we recommended.¶Visit.¶Ring.; What we recommended.¶Visit.
@@ -194,5 +198,16 @@ class FrozenTablesTest {
             new Value.Text(""));
     return FrozenTables.read(
         Map.of(ReportEvent.ReportFiguresFrozen.TABLES, new Value.Rows(List.of(table))));
+  }
+
+  @Test
+  void naming_another_decider_in_a_heading_is_not_a_change_in_the_records() {
+    for (String heading : List.of("This paper asks %s to", "For %s to decide")) {
+      assertThat(
+              FrozenTables.differences(
+                  list("Endorse", heading.formatted("the board")),
+                  list("Endorse", heading.formatted("the board or the Independent Chair"))))
+          .isEmpty();
+    }
   }
 }
