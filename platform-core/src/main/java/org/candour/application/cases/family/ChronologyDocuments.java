@@ -29,6 +29,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
     if (!chronology.complete()) {
       passages.add(new Passage.Words(PARTIAL));
     }
+    UnclearTimes times = UnclearTimes.among(chronology.events());
     passages.add(
         new Passage.Table(
             "Chronology",
@@ -44,7 +45,7 @@ public record ChronologyDocuments(String reference, CaseChronology chronology) {
                         List.of(
                             lines(
                                 event.text(Chronology.DAY),
-                                event.text(Chronology.TIME),
+                                times.timeOf(event),
                                 event.isKey() ? "Key event" : ""),
                             lines(event.agencyName(), event.text(Chronology.SOURCE)),
                             event.text(Chronology.EVENT),

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.SubjectView;
+import org.candour.application.cases.family.UnclearTimes;
 import org.candour.document.write.pdf.Passage;
 import org.candour.document.write.pdf.TableLayout;
 import org.candour.domain.criteria.Meaning;
@@ -127,9 +128,11 @@ public record PaperChronology(
   private List<Line> lines(List<ChronologyEvent> events, Function<ChronologyEvent, String> notes) {
     // The sort is stable, so a birth opens its day, and an incident or death closes it.
     List<Line> lines = new ArrayList<>(births(events));
+    UnclearTimes times =
+        order == EventOrder.BY_TIME ? UnclearTimes.among(events) : UnclearTimes.UNMARKED;
     events.stream()
         .sorted(order.comparator())
-        .forEach(event -> lines.add(line(event, notes.apply(event))));
+        .forEach(event -> lines.add(line(event, times, notes.apply(event))));
     lines.addAll(incidents());
     lines.addAll(deaths());
     lines.sort(Comparator.comparing(Line::day));
@@ -161,11 +164,11 @@ public record PaperChronology(
     return labels.size() == 1 ? labels.get(0) : RESPONSE;
   }
 
-  private Line line(ChronologyEvent event, String notes) {
+  private Line line(ChronologyEvent event, UnclearTimes times, String notes) {
     Value day = event.cells().getOrDefault(Chronology.DAY, new Value.NotKnown());
     String date =
         day instanceof Value.NotKnown ? "Date not recorded" : LondonTime.shorten(day.displayText());
-    String time = unsafe.withholdFrom(event.text(Chronology.TIME));
+    String time = unsafe.withholdFrom(event.text(Chronology.TIME)) + times.noteOn(event);
     return new Line(
         Chronology.day(event.cells()).orElse(LocalDate.MAX),
         exactDay(event).isPresent(),

@@ -184,4 +184,37 @@ class PaperChronologyTest {
 
     assertThat(about(subject(Map.of())).withNotes("Events", events).rows()).hasSize(400);
   }
+
+  private static ChronologyEvent at(String date, String time) {
+    return new ChronologyEvent(
+        "police", "Police", ASKED, Map.of(Chronology.DAY, day(date), Chronology.TIME, text(time)));
+  }
+
+  @Test
+  void says_that_an_unclear_time_is_listed_first_unless_it_keeps_an_earlier_order() {
+    List<ChronologyEvent> events =
+        List.of(
+            at("2026-10-28", "midnight"),
+            at("2026-10-28", "about 3ish"),
+            at("2026-10-28", "around 6pm"),
+            at("2026-10-28", ""),
+            at("2026-10-29", "evening"));
+    PaperChronology today = about(subject(Map.of("who", text("Ion Reed"))));
+    PaperChronology earlier =
+        new PaperChronology(
+            today.subjects(), today.seen(), today.unsafe(), EventOrder.BY_LEADING_FIGURES);
+
+    assertThat(List.of(today.withNotes("Pack", events), today.withDaysMarked("Report", events)))
+        .allSatisfy(
+            table ->
+                assertThat(table.rows())
+                    .extracting(row -> row.get(0))
+                    .containsExactly(
+                        "28 Oct 2026\nabout 3ish (time unclear, so listed first)",
+                        "28 Oct 2026",
+                        "28 Oct 2026\nmidnight",
+                        "28 Oct 2026\naround 6pm",
+                        "29 Oct 2026\nevening"));
+    assertThat(earlier.withNotes("Pack", events).rows()).asString().doesNotContain("unclear");
+  }
 }

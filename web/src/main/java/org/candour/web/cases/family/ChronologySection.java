@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.SubjectChronology;
+import org.candour.application.cases.family.UnclearTimes;
 import org.candour.application.common.lists.ListRows;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.rule.Plural;
@@ -114,6 +115,7 @@ public record ChronologySection(
     ListRows.Page<ChronologyEvent> page =
         ListRows.Page.of(
             selected.events(), Math.max(1, Math.min(filter.page(), lastPage)), PAGE_SIZE);
+    UnclearTimes times = UnclearTimes.among(selected.events());
     return new ChronologySection(
         chronology.seen().several()
             ? "Subject"
@@ -136,7 +138,7 @@ public record ChronologySection(
             ? "Events that mention " + selected.label() + " by first name"
             : selected.label(),
         page.rows().stream()
-            .map(event -> row(event, numbers.getOrDefault(event, 0), chronology.seen()))
+            .map(event -> row(event, numbers.getOrDefault(event, 0), chronology.seen(), times))
             .toList(),
         Pager.of(page, url + selected.query() + "&page="));
   }
@@ -207,7 +209,8 @@ public record ChronologySection(
     return notes;
   }
 
-  private static Row row(ChronologyEvent event, int number, SeenSubjects subjects) {
+  private static Row row(
+      ChronologyEvent event, int number, SeenSubjects subjects, UnclearTimes times) {
     return new Row(
         number,
         event
@@ -215,7 +218,7 @@ public record ChronologySection(
             .filter(PartialDate::whole)
             .map(day -> SHORT_DATE.format(day.first()))
             .orElse(event.text(Chronology.DAY)),
-        event.text(Chronology.TIME),
+        times.timeOf(event),
         event.agencyName(),
         event.text(Chronology.SOURCE),
         event.text(Chronology.EVENT),

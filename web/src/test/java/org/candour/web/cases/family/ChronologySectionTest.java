@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
+import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.application.cases.family.SubjectView;
 import org.candour.domain.criteria.Facts;
@@ -202,5 +203,23 @@ class ChronologySectionTest {
         .startsWith(
             "It is not known whether Mila was seen in the 11 weeks before the incident.",
             "It is not known whether Noah was seen in the 10 weeks before the incident.");
+  }
+
+  private static ChronologyEvent at(String time) {
+    Map<String, Value> cells = new HashMap<>(event("police", "2027-01-05", "A call.", "").cells());
+    cells.put(Chronology.TIME, new Value.Text(time));
+    return new ChronologyEvent("police", "police", FIELD, cells);
+  }
+
+  @Test
+  void says_that_an_unclear_time_is_listed_first_on_the_page_and_in_word() {
+    List<ChronologyEvent> events = List.of(at("0915"), at("about 3ish"));
+    String unclear = "about 3ish (time unclear, so listed first)";
+
+    assertThat(section(events, "all", "").rows())
+        .extracting(ChronologySection.Row::time)
+        .containsExactly(unclear, "0915");
+    assertThat(new ChronologyDocuments("NS-1", chronology(true, events)).paper().toString())
+        .contains(unclear);
   }
 }
