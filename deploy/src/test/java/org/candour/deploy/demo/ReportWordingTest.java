@@ -10,6 +10,7 @@ import static org.candour.deploy.fixture.Values.user;
 import static org.candour.deploy.fixture.Values.words;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
@@ -411,5 +412,32 @@ class ReportWordingTest {
       new PdfPrinter().print(paper, pdf);
       new DocxWriter().write(paper, word);
     }
+  }
+
+  @Test
+  void points_from_a_table_of_events_to_the_account_on_page_1() {
+    ArrayNode lines = JsonNodeFactory.instance.arrayNode();
+    DemoFixture.scriptWith(DUDLEY.partnership(), "Tyler Okoro")
+        .valueStream()
+        .takeWhile(line -> !line.toString().contains("outside_report"))
+        .forEach(line -> lines.add(line.<JsonNode>deepCopy()));
+    lines
+        .findParent("involvement")
+        .putArray("key-events")
+        .addObject()
+        .put("day", "T-40")
+        .put("event", "A nurse visited.");
+    String reference = demo.run(DUDLEY.partnership(), lines);
+    String pointer = "The account of what happened is on page 1.";
+
+    assertThat(whatHappened(reference)).containsSubsequence(pointer, "A nurse visited.");
+    assertThat(whatHappened(decidedInDudley())).as("with no events").isEmpty();
+
+    add(reference, "what-happened", "\n\n" + "Staff met that week. ".repeat(40), Map.of());
+    assertThat(whatHappened(reference)).contains("forty times").doesNotContain(pointer);
+  }
+
+  private static String whatHappened(String reference) {
+    return text(report(DUDLEY, reference).section("what-happened").orElseThrow().passages());
   }
 }

@@ -156,7 +156,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
                 + ". "
                 + outcome));
     replacedSending()
-        .map(day -> "It replaces the report that we sent on " + LondonTime.format(day) + ".")
+        .map(day -> "This report replaces the one that we sent on " + LondonTime.format(day) + ".")
         .ifPresent(sentence -> body.add(new Passage.Words(sentence)));
   }
 

@@ -293,13 +293,18 @@ final class ReportComposer {
             .map(ReportBox::text)
             .filter(text -> !text.isEmpty())
             .findFirst();
+    Optional<ReportTemplate.Section> holder = material.accountSection();
     if (summary.isPresent()) {
+      // With no text left in its section, the summary is the only account.
+      holder
+          .map(ReportTemplate.Section::id)
+          .filter(id -> material.isPlain() && narrative.getOrDefault(id, List.of()).isEmpty())
+          .ifPresent(withAccountMoved::add);
       return List.of(
           labelled(
               new Passage.Labelled.Row(
                   WHAT_HAPPENED, true, "", ReportText.markdown(summary.get()).passages())));
     }
-    Optional<ReportTemplate.Section> holder = material.accountSection();
     return sections.stream()
         .filter(
             section ->
@@ -373,6 +378,9 @@ final class ReportComposer {
         NarrativeLayout.under(material, section.template()).passages(narrativeOf(section)));
     recommendations(section).ifPresent(passages::add);
     passages.addAll(listing.trailing(actions));
+    if (material.isPlain() && !passages.isEmpty() && withAccountMoved.contains(section.id())) {
+      passages.add(0, new Passage.Note("The account of what happened is on page 1."));
+    }
     if (passages.isEmpty() && !material.isPlain()) {
       boolean moved =
           withAnswersMoved.contains(section.id())

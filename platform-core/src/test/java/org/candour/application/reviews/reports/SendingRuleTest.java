@@ -180,7 +180,7 @@ class SendingRuleTest {
               assertThat(visible.task().owner().isBusinessUnit()).isTrue();
               assertThat(visible.task().isTarget()).isTrue();
             });
-    String replaces = "It replaces the report that we sent on 19 January 2026.";
+    String replaces = "This report replaces the one that we sent on 19 January 2026.";
     assertThat(coveringLetter(at)).contains(replaces);
 
     done(send(at, NOW));
