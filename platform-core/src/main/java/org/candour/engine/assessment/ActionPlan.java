@@ -260,6 +260,30 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     return recommendation(id).flatMap(made -> recommendation(made.rewordedAs().orElse(id)));
   }
 
+  /** Returns the wordings that a recommendation's latest one replaced, oldest first. */
+  public List<Recommendation> earlierWordings(Recommendation latest) {
+    Optional<String> id = Optional.of(latest.recommendation());
+    return recommendations.stream().filter(made -> made.rewordedAs().equals(id)).toList();
+  }
+
+  /** Returns the number that readers know a recommendation by, which is that of its first words. */
+  public String numberOf(String id) {
+    String first =
+        latestWording(id)
+            .flatMap(latest -> earlierWordings(latest).stream().findFirst())
+            .map(Recommendation::recommendation)
+            .orElse(id);
+    return first.substring(first.lastIndexOf('-') + 1);
+  }
+
+  /** Returns the latest wordings, each in the place of its first. */
+  public List<Recommendation> inNumberOrder() {
+    return recommendations.stream()
+        .map(made -> made.rewordedAs().flatMap(this::recommendation).orElse(made))
+        .distinct()
+        .toList();
+  }
+
   /** Returns each recommendation once, in its latest wording. */
   public List<Recommendation> latestWordings() {
     return recommendations.stream().filter(made -> made.rewordedAs().isEmpty()).toList();

@@ -96,7 +96,7 @@ public final class PlanRequirements {
             recommendation ->
                 missing.add(
                     "Recommendation "
-                        + number(recommendation.recommendation())
+                        + plan.numberOf(recommendation.recommendation())
                         + " needs an action, or a reason for having none."));
     if (agrees && plan.isEmpty()) {
       missing.add("The plan has no actions. Add them first.");

@@ -23,7 +23,7 @@ record ActionEntryFormatter(CaseNames names) {
   EntryText text(ActionPlanEvent event) {
     if (event instanceof Recommended recommended) {
       return EntryText.of(
-          "Recommendation " + number(recommended.recommendation()),
+          "Recommendation " + recommendationNumber(recommended.recommendation()),
           origin(recommended.review(), recommended.step()));
     }
     if (event instanceof ActionAgreed actionAgreed) {
@@ -66,17 +66,16 @@ record ActionEntryFormatter(CaseNames names) {
     if (event instanceof ActionPlanEvent.RecommendationAnswered answered) {
       if (answered.rewordedAs().isPresent()) {
         return EntryText.of(
-            "Recommendation " + number(answered.recommendation()) + " reworded",
-            "Recommendation " + number(answered.rewordedAs().get()) + " has the new words.");
+            "Recommendation " + recommendationNumber(answered.recommendation()) + " reworded");
       }
       return EntryText.of(
           "Recommendation "
-              + number(answered.recommendation())
+              + recommendationNumber(answered.recommendation())
               + " "
               + answered.response().label().toLowerCase(Locale.UK),
           answered
               .supersededBy()
-              .map(id -> "Recommendation " + number(id) + " replaces it.")
+              .map(id -> "Recommendation " + recommendationNumber(id) + " replaces it.")
               .stream()
               .toArray(String[]::new));
     }
@@ -119,7 +118,7 @@ record ActionEntryFormatter(CaseNames names) {
                 id ->
                     id.startsWith(ProposalEvent.ID_PREFIX)
                         ? "It addresses a proposed recommendation."
-                        : "It addresses recommendation " + number(id) + ".")
+                        : "It addresses recommendation " + recommendationNumber(id) + ".")
             .orElse("");
     return new EntryText(
         "Action " + number(actionAgreed.action()) + " agreed",
@@ -158,5 +157,9 @@ record ActionEntryFormatter(CaseNames names) {
   /** Extracts the number from an id: "action-3" gives 3. */
   static String number(String id) {
     return id.substring(id.lastIndexOf('-') + 1);
+  }
+
+  private String recommendationNumber(String id) {
+    return names.assessment().plan().numberOf(id);
   }
 }

@@ -255,9 +255,9 @@ final class AuditReportDrafter {
 
   private List<Passage> plan() {
     List<Passage> passages = new ArrayList<>();
-    for (ActionPlan.Recommendation recommendation : plan.recommendations()) {
+    for (ActionPlan.Recommendation recommendation : plan.inNumberOrder()) {
       passages.add(
-          new Passage.Heading(Sentence.capitalise(Sentence.ofId(recommendation.recommendation()))));
+          new Passage.Heading("Recommendation " + plan.numberOf(recommendation.recommendation())));
       passages.add(new Passage.Words(recommendation.text().displayText()));
       recommendation.how().ifPresent(how -> passages.add(new Passage.Words(how.displayText())));
       recommendation

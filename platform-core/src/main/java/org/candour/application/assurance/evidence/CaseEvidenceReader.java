@@ -64,7 +64,7 @@ final class CaseEvidenceReader {
     Set<String> linked =
         findings.stream().flatMap(each -> each.addressedBy().stream()).collect(Collectors.toSet());
     List<ReviewEvidence.Recommendation> recommendations =
-        plan.latestWordings().stream()
+        plan.inNumberOrder().stream()
             .filter(made -> made.review().equals(review) || linked.contains(made.recommendation()))
             .map(this::recommendation)
             .toList();
@@ -118,7 +118,7 @@ final class CaseEvidenceReader {
   private ReviewEvidence.Recommendation recommendation(ActionPlan.Recommendation made) {
     return new ReviewEvidence.Recommendation(
         made.recommendation(),
-        ActionView.number(made.recommendation()),
+        plan.numberOf(made.recommendation()),
         made.text().displayText(),
         learning.themesOf(made.recommendation()),
         plan.response(made).map(response -> response.label()).orElse(""),
@@ -128,8 +128,7 @@ final class CaseEvidenceReader {
 
   private List<ReviewEvidence.EarlierWording> earlierWordings(ActionPlan.Recommendation latest) {
     List<ActionPlan.Recommendation> wordings =
-        plan.recommendations().stream()
-            .filter(made -> made.rewordedAs().equals(Optional.of(latest.recommendation())))
+        plan.earlierWordings(latest).stream()
             .sorted(Comparator.comparingLong(ActionPlan.Recommendation::sequence).reversed())
             .toList();
     List<ReviewEvidence.EarlierWording> earlier = new ArrayList<>();

@@ -23,7 +23,6 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
@@ -290,7 +289,8 @@ public record ScrutinyAudit(
   private static Optional<String> answer(
       ActionPlan.Recommendation recommendation, ActionPlan plan) {
     if (recommendation.rewordedAs().isPresent()) {
-      return recommendation.rewordedAs().map(id -> "Reworded as " + Sentence.ofId(id));
+      return plan.latestWording(recommendation.recommendation())
+          .map(latest -> "Reworded as: " + latest.text().displayText());
     }
     return plan.unanswered().contains(recommendation)
         ? Optional.empty()

@@ -30,7 +30,7 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
   /** Returns each recommendation followed by its actions, and then the other actions. */
   public List<ProposalText> all() {
     List<ProposalText> lines = new ArrayList<>();
-    for (ActionPlan.Recommendation adopted : plan.recommendations()) {
+    for (ActionPlan.Recommendation adopted : plan.inNumberOrder()) {
       lines.add(text(adopted));
       lines.addAll(actionsFor(adopted.recommendation()));
     }
@@ -45,7 +45,7 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
 
   /** Returns the adopted recommendations, each with the response to it. */
   public List<ProposalText> recommendations() {
-    return plan.recommendations().stream().map(this::text).toList();
+    return plan.inNumberOrder().stream().map(this::text).toList();
   }
 
   private List<ProposalText> actionsFor(String recommendation) {
@@ -62,16 +62,18 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
   private ProposalText text(ActionPlan.Recommendation adopted) {
     List<String> details = new ArrayList<>();
     adopted.how().ifPresent(how -> details.add("How: " + sentence(how)));
-    if (adopted.rewordedAs().isPresent()) {
-      details.add("It was reworded as " + Sentence.ofId(adopted.rewordedAs().get()) + ".");
-    } else {
-      plan.response(adopted).ifPresent(given -> details.add("Response: " + given.label() + "."));
-      adopted.reason().ifPresent(reason -> details.add("Reason: " + sentence(reason)));
-    }
+    plan.earlierWordings(adopted).stream()
+        .reduce((older, newer) -> newer)
+        .ifPresent(was -> details.add("It was reworded from: " + sentence(was.text())));
+    plan.response(adopted).ifPresent(given -> details.add("Response: " + given.label() + "."));
+    adopted.reason().ifPresent(reason -> details.add("Reason: " + sentence(reason)));
     if (adopted.answer().isEmpty() && actionsFor(adopted.recommendation()).isEmpty()) {
       details.add("It has no action or response.");
     }
-    return new ProposalText(name(adopted.recommendation()), adopted.text().displayText(), details);
+    return new ProposalText(
+        "Recommendation " + plan.numberOf(adopted.recommendation()),
+        adopted.text().displayText(),
+        details);
   }
 
   private ProposalText text(ActionStatus action) {
@@ -88,7 +90,7 @@ public record PlanText(CaseView view, String review, ActionPlan plan, PlanPropos
     }
     action
         .recommendation()
-        .flatMap(id -> ProposalText.nameOf(id, proposals))
+        .flatMap(id -> ProposalText.nameOf(id, proposals, plan))
         .ifPresent(name -> details.add("It addresses " + name + "."));
     return new ProposalText(name(action.action()), action.description().displayText(), details);
   }

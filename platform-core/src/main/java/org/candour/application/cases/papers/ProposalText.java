@@ -10,6 +10,7 @@ import org.candour.domain.journal.ProposalEvent;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.engine.text.FrameworkNames;
 
@@ -42,12 +43,19 @@ public record ProposalText(String name, String text, List<String> details) {
       answer(action, ActionAgreed.MEASURE).ifPresent(text -> details.add("Measure: " + text));
       action
           .recommendation()
-          .flatMap(id -> nameOf(id, proposals))
+          .flatMap(id -> nameOf(id, proposals, view.assessment().plan()))
           .ifPresent(name -> details.add("It addresses " + name + "."));
     } else if (proposal instanceof ProposalEvent.RecommendationProposed made) {
       answer(made, Recommended.HOW).ifPresent(text -> details.add("How: " + text));
       made.supersedes()
-          .ifPresent(id -> details.add("It will " + changes + " " + Sentence.ofId(id) + "."));
+          .ifPresent(
+              id ->
+                  details.add(
+                      "It will "
+                          + changes
+                          + " recommendation "
+                          + view.assessment().plan().numberOf(id)
+                          + "."));
     }
     return new ProposalText(
         proposals.nameOf(proposal), PlanProposals.textOf(proposal).displayText(), details);
@@ -70,10 +78,10 @@ public record ProposalText(String name, String text, List<String> details) {
   }
 
   /** Empty if the recommendation was only proposed, and has been removed. */
-  static Optional<String> nameOf(String recommendation, PlanProposals proposals) {
+  static Optional<String> nameOf(String recommendation, PlanProposals proposals, ActionPlan plan) {
     String id = proposals.currentId(recommendation);
     return id.startsWith(ProposalEvent.ID_PREFIX)
         ? proposals.find(id).map(proposals::nameOf).map(Sentence::uncapitalise)
-        : Optional.of(Sentence.ofId(id));
+        : Optional.of("recommendation " + plan.numberOf(id));
   }
 }

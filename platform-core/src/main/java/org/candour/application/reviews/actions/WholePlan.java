@@ -15,7 +15,7 @@ import org.candour.engine.assessment.ActionPlan;
 public record WholePlan(
     Caller caller, ActionPlan plan, List<ActionView> live, Optional<PastReview> imported) {
   /**
-   * A recommendation with its actions.
+   * A recommendation in its latest wording, with its actions.
    *
    * @param recorded empty if it is only in imported history
    */
@@ -30,11 +30,11 @@ public record WholePlan(
         plan.recommendations().stream().map(ActionPlan.Recommendation::recommendation).toList();
     List<String> ids = inOrder(recordedIds, items(PastItem.Kind.RECOMMENDATION).toList());
     List<Part> parts = new ArrayList<>();
-    for (String id : ids) {
+    for (String id : ids.stream().map(this::latest).distinct().toList()) {
       Optional<ActionPlan.Recommendation> recorded = plan.recommendation(id);
       parts.add(
           new Part(
-              ids.equals(recordedIds) ? ActionView.number(id) : Integer.toString(parts.size() + 1),
+              ids.equals(recordedIds) ? plan.numberOf(id) : Integer.toString(parts.size() + 1),
               recorded
                   .map(made -> made.text().displayText())
                   .orElseGet(() -> item(id).orElseThrow().text()),
@@ -72,7 +72,11 @@ public record WholePlan(
   private Optional<String> recommendationOf(PastItem action) {
     return item(action.parent())
         .filter(made -> made.tracked().isEmpty() || plan.recommendation(id(made)).isPresent())
-        .map(WholePlan::id);
+        .map(made -> latest(id(made)));
+  }
+
+  private String latest(String id) {
+    return plan.latestWording(id).map(ActionPlan.Recommendation::recommendation).orElse(id);
   }
 
   /**

@@ -19,6 +19,7 @@ import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
@@ -68,6 +69,24 @@ record ReportAdoption(CommandContext context, RequestContext.OpenedCase opened, 
         .filter(Value.Text.class::isInstance)
         .<Value>map(words -> new Value.Text(restricted.withholdFrom(words.displayText())))
         .findFirst();
+  }
+
+  /** Returns the number under which the last version that was signed off lists a recommendation. */
+  static Optional<Integer> signedNumber(CaseView view, ActionPlan.Recommendation made) {
+    long signed =
+        view.history().stream()
+            .filter(
+                entry ->
+                    entry.event() instanceof ReportEvent.ReportSignedOff signOff
+                        && signOff.review().equals(made.review()))
+            .mapToLong(JournalEntry::sequence)
+            .max()
+            .orElse(0);
+    List<JournalEntry> before =
+        view.history().stream().filter(entry -> entry.sequence() < signed).toList();
+    Value words = referredTo(view, made).orElse(made.text()).open();
+    int index = ReportStatus.of(made.review(), before).recommendations().indexOf(words);
+    return index >= 0 && words instanceof Value.Text ? Optional.of(index + 1) : Optional.empty();
   }
 
   /** Returns the events that add new recommendations, reword corrected ones and retire the rest. */

@@ -99,6 +99,17 @@ public record ReportView(
         .orElse(made.text());
   }
 
+  /**
+   * Returns a recommendation's number in the report as it was last signed off. It is empty if the
+   * report does not list it, or the reader may not read the report.
+   */
+  public static Optional<Integer> numberInReport(CaseView view, ActionPlan.Recommendation made) {
+    return view.assessment()
+        .review(made.review())
+        .filter(review -> made.fromReport() && isAvailable(view, review))
+        .flatMap(review -> ReportAdoption.signedNumber(view, made));
+  }
+
   private static boolean wasBegun(CaseView view, ReviewStatus review) {
     return view.history().stream()
         .anyMatch(

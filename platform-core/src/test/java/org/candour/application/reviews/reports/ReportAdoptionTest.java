@@ -261,6 +261,14 @@ class ReportAdoptionTest {
         .filteredOn(made -> made.isSuperseded() && made.rewordedAs().isEmpty())
         .extracting(made -> made.text().displayText())
         .containsExactly(AUDIT);
+    assertThat(plan().inNumberOrder())
+        .map(
+            made ->
+                plan().numberOf(made.recommendation())
+                    + " "
+                    + ReportView.numberInReport(at.caseView(), made).orElse(0))
+        .as("each number in the plan, and in the report")
+        .containsExactly("1 0", "2 2", "3 1");
   }
 
   @Test

@@ -141,19 +141,27 @@ record FindingForm(
         target.learning().caseView().assessment().plan().ofReview(target.review().id());
     List<String> linked = existing.map(finding -> finding.filed().addressedBy()).orElse(List.of());
     List<Option> options = new ArrayList<>();
-    for (ActionPlan.Recommendation made : plan.latestWordings()) {
-      options.add(response("Recommendation", made.recommendation(), made.text()));
+    for (ActionPlan.Recommendation made : plan.inNumberOrder()) {
+      options.add(
+          response(
+              "Recommendation " + plan.numberOf(made.recommendation()),
+              made.recommendation(),
+              made.text()));
     }
     for (ActionStatus action : plan.actions()) {
       if (action.recommendation().isEmpty() || linked.contains(action.action())) {
-        options.add(response("Action", action.action(), action.description()));
+        options.add(
+            response(
+                "Action " + ActionView.number(action.action()),
+                action.action(),
+                action.description()));
       }
     }
     return new CheckboxOptions(options);
   }
 
-  private static Option response(String kind, String id, Value text) {
-    return new Option(id, kind + " " + ActionView.number(id) + ": " + text.displayText());
+  private static Option response(String name, String id, Value text) {
+    return new Option(id, name + ": " + text.displayText());
   }
 
   private Optional<EarlierLearning> earlier(FormData data) {

@@ -7,7 +7,6 @@ import org.candour.application.assurance.learning.EarlierLearning;
 import org.candour.application.assurance.learning.LearningItem;
 import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.LearningCommand;
-import org.candour.application.reviews.actions.ActionView;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.form.CheckboxOptions;
 import org.candour.web.common.form.Control;
@@ -48,7 +47,9 @@ record RecommendationThemesForm(LearningTarget target, LearningItem item, Learni
         target.earlier(service, item.text(), form.data().all(THEMES.name()));
     return new FormPage(
         "learning/themes.vm",
-        target.layout("Themes of recommendation " + ActionView.number(item.id())),
+        target.layout(
+            "Themes of recommendation "
+                + target.learning().caseView().assessment().plan().numberOf(item.id())),
         new View(
             target,
             item.text(),

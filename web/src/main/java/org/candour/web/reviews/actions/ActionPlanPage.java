@@ -53,6 +53,8 @@ public record ActionPlanPage(
    * A recommendation with its actions.
    *
    * @param title empty for actions that address no recommendation
+   * @param inReport a sentence that gives its number in the report; empty unless that differs
+   * @param earlierWords its earlier wordings, oldest first
    * @param proposed a sentence that names its proposed actions; empty if it has none
    * @param add the URL for adding an action to it; empty if the user may not add any
    * @param status the response to the recommendation, if the part has one
@@ -62,6 +64,8 @@ public record ActionPlanPage(
   public record Part(
       String title,
       String text,
+      String inReport,
+      List<String> earlierWords,
       List<ActionLine> actions,
       String proposed,
       String add,
@@ -87,7 +91,8 @@ public record ActionPlanPage(
         actions.stream()
             .filter(action -> proposals.addressedBy(action.action().action()).isEmpty())
             .toList();
-    WholePlan whole = new WholePlan(view.caller(), view.assessment().plan(), underPlan, imported);
+    ActionPlan plan = view.assessment().plan();
+    WholePlan whole = new WholePlan(view.caller(), plan, underPlan, imported);
     for (WholePlan.Part part : whole.parts()) {
       String title = "Recommendation " + part.number();
       if (part.recorded().isEmpty()) {
@@ -95,6 +100,8 @@ public record ActionPlanPage(
             new Part(
                 title,
                 part.text(),
+                "",
+                List.of(),
                 lines(part.actions(), today),
                 "",
                 "",
@@ -110,22 +117,31 @@ public record ActionPlanPage(
       parts.add(
           new Part(
               title,
-              ReportView.wordsOf(view, recommendation).displayText()
-                  + recommendation.how().map(how -> " How: " + how.displayText()).orElse(""),
+              words(view, recommendation),
+              ReportView.numberInReport(view, recommendation)
+                  .filter(
+                      number ->
+                          !recommendation.isSuperseded()
+                              && !part.number().equals(number.toString()))
+                  .map(number -> "It is recommendation " + number + " in the report.")
+                  .orElse(""),
+              plan.earlierWordings(recommendation).stream()
+                  .map(was -> words(view, was))
+                  .filter(was -> !was.equals(words(view, recommendation)))
+                  .distinct()
+                  .toList(),
               lines(part.actions(), today),
               proposedActions(proposals, id),
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
-              List.of(status(view.assessment().plan(), recommendation)),
-              reason(recommendation),
-              add.isEmpty() || recommendation.rewordedAs().isPresent()
-                  ? ""
-                  : base + "/recommendations/" + ActionView.number(id),
+              List.of(status(plan, recommendation)),
+              reason(plan, recommendation),
+              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
               changeUrl(view, recommendation),
               Stream.ofNullable(earlier.get(id)).toList()));
     }
     List<ActionLine> others = lines(whole.otherActions(), today);
     if (!others.isEmpty()) {
-      parts.add(new Part("", "", others, "", "", List.of(), "", "", "", List.of()));
+      parts.add(new Part("", "", "", List.of(), others, "", "", List.of(), "", "", "", List.of()));
     }
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"),
@@ -141,6 +157,11 @@ public record ActionPlanPage(
 
   static String url(CaseView view) {
     return CaseHeader.url(view) + "/actions";
+  }
+
+  private static String words(CaseView view, ActionPlan.Recommendation made) {
+    return ReportView.wordsOf(view, made).displayText()
+        + made.how().map(how -> " How: " + how.displayText()).orElse("");
   }
 
   private static String proposedActions(PlanProposals proposals, String recommendation) {
@@ -161,9 +182,6 @@ public record ActionPlanPage(
   }
 
   private static DueLabel status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
-    if (recommendation.rewordedAs().isPresent()) {
-      return DueLabel.plain("Reworded");
-    }
     boolean unanswered = plan.unanswered().contains(recommendation);
     Optional<String> response =
         plan.response(recommendation).map(RecommendationAnswered.Response::label);
@@ -202,14 +220,11 @@ public record ActionPlanPage(
             : Plural.choose(kept.size(), "Action completed", "Actions completed"));
   }
 
-  private static String reason(ActionPlan.Recommendation recommendation) {
-    if (recommendation.rewordedAs().isPresent()) {
-      return "It was reworded as " + Sentence.ofId(recommendation.rewordedAs().get()) + ".";
-    }
+  private static String reason(ActionPlan plan, ActionPlan.Recommendation recommendation) {
     return recommendation
             .answer()
             .flatMap(answer -> answer.supersededBy())
-            .map(id -> "Replaced by recommendation " + ActionView.number(id) + ". ")
+            .map(id -> "Replaced by recommendation " + plan.numberOf(id) + ". ")
             .orElse("")
         + recommendation.reason().map(Value::displayText).orElse("");
   }

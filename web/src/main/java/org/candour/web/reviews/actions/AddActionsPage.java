@@ -112,12 +112,12 @@ public record AddActionsPage(
   private static List<Option> recommendationsOf(CaseView view) {
     PlanProposals proposals = view.proposals();
     return Stream.concat(
-            view.assessment().plan().recommendations().stream()
+            view.assessment().plan().inNumberOrder().stream()
                 .map(
                     made ->
                         option(
                             made.recommendation(),
-                            ActionView.number(made.recommendation()),
+                            view.assessment().plan().numberOf(made.recommendation()),
                             ReportView.wordsOf(view, made))),
             proposals.all().stream()
                 .filter(ProposalEvent.RecommendationProposed.class::isInstance)

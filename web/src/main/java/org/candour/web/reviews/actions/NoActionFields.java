@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CaseCommand;
-import org.candour.application.reviews.actions.ActionView;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;
@@ -24,7 +23,9 @@ public record NoActionFields(String number, String text, String recommendation) 
   static NoActionFields of(CaseView view, ActionPlan.Recommendation recommendation) {
     String id = recommendation.recommendation();
     return new NoActionFields(
-        ActionView.number(id), ReportView.wordsOf(view, recommendation).displayText(), id);
+        view.assessment().plan().numberOf(id),
+        ReportView.wordsOf(view, recommendation).displayText(),
+        id);
   }
 
   public String responseName() {

@@ -17,7 +17,6 @@ import org.candour.application.common.command.ProposalCommand;
 import org.candour.application.reviews.actions.ProposalsView;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.ProposalEvent;
-import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.PlanProposals;
 import org.candour.http.MaxBodySize;
@@ -119,7 +118,10 @@ public class PlanProposalController extends AbstractPageController {
             new FormFrame(
                 CaseHeader.name(view),
                 adopted
-                    .map(made -> "Change " + Sentence.ofId(made.recommendation()))
+                    .map(
+                        made ->
+                            "Change recommendation "
+                                + view.assessment().plan().numberOf(made.recommendation()))
                     .orElse("Add a recommendation"),
                 adopted.map(urls::supersede).orElse(urls.recommend(proposed.review().review())),
                 urls.back()),

@@ -66,10 +66,10 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
 
   private List<Option> replacements() {
     List<Option> options = new ArrayList<>();
-    for (ActionPlan.Recommendation other : view.assessment().plan().latestWordings()) {
+    for (ActionPlan.Recommendation other : view.assessment().plan().inNumberOrder()) {
       if (!other.equals(recommendation)) {
         String id = other.recommendation();
-        options.add(new Option(id, "Recommendation " + ActionView.number(id)));
+        options.add(new Option(id, "Recommendation " + view.assessment().plan().numberOf(id)));
       }
     }
     if (!options.isEmpty()) {
@@ -80,7 +80,9 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
 
   private FormPage page() {
     String number = ActionView.number(recommendation.recommendation());
-    String heading = "Respond to recommendation " + number;
+    String heading =
+        "Respond to recommendation "
+            + view.assessment().plan().numberOf(recommendation.recommendation());
     String back = ActionPlanPage.url(view);
     FormFrame frame =
         new FormFrame(

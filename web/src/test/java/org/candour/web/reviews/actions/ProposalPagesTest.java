@@ -213,8 +213,11 @@ class ProposalPagesTest {
 
     assertThat(
             String.join(" ", text.recommendations().stream().map(ProposalText::paragraph).toList()))
-        .contains("Listen. It was reworded as recommendation 3.", PlanFixture.REFUSAL)
+        .contains("It was reworded from: Listen.", PlanFixture.REFUSAL)
         .doesNotContain("Superseded", "after it had been adopted");
+    assertThat(text.recommendations())
+        .map(ProposalText::name)
+        .containsExactly("Recommendation 1", "Recommendation 2");
   }
 
   @Test
@@ -231,12 +234,19 @@ class ProposalPagesTest {
             .filter(event -> !(event instanceof ProposalEvent))
             .toArray(JournalEvent[]::new));
     assertThat(tab(scenes.view(), List.of()))
-        .containsSubsequence("Reworded", "It was reworded as recommendation 3.")
+        .containsSubsequence(
+            ">Recommendation 1</h3>",
+            "Earlier wording",
+            "Listen.",
+            "/recommendations/3\"",
+            ">Recommendation 2</h3>")
+        .containsOnlyOnce("Earlier wording")
+        .doesNotContain("Recommendation 3")
         .doesNotContainIgnoringCase("superseded")
         .doesNotContain("Replaced by");
     assertThat(history(scenes.view()))
-        .contains("Recommendation 1 reworded", "Recommendation 3 has the new words.")
-        .doesNotContain("Recommendation 1 superseded", "replaces it");
+        .contains("Recommendation 1 reworded")
+        .doesNotContain("Recommendation 3", "Recommendation 1 superseded", "replaces it");
 
     scenes.with(
         new RecommendationAnswered(
@@ -245,9 +255,9 @@ class ProposalPagesTest {
             Optional.of("recommendation-3"),
             Map.of(RecommendationAnswered.REASON, new Value.Text("Merged."))));
     assertThat(tab(scenes.view(), List.of()))
-        .contains("Superseded", "Replaced by recommendation 3. Merged.");
+        .contains("Superseded", "Replaced by recommendation 1. Merged.");
     assertThat(history(scenes.view()))
-        .contains("Recommendation 2 superseded", "Recommendation 3 replaces it.");
+        .contains("Recommendation 2 superseded", "Recommendation 1 replaces it.");
   }
 
   private static String history(CaseView view) {
