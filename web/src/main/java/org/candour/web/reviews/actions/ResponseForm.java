@@ -56,7 +56,7 @@ record ResponseForm(CaseView view, ActionPlan.Recommendation recommendation) {
         RecommendationAnswered.Response.valueOf(RESPONSE.get(data)),
         REASON.find(data),
         supersededBy().find(data).filter(id -> !id.equals(NONE)),
-        REWORDED.get(data));
+        REWORDED.find(data).orElse(false));
   }
 
   private Control<String> supersededBy() {

@@ -11,6 +11,7 @@ import org.candour.application.common.sections.ReportText;
 import org.candour.application.common.sections.SectionGap;
 import org.candour.document.write.pdf.Passage;
 import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.PageModel;
 import org.candour.web.common.form.FormData;
@@ -241,5 +242,23 @@ class SectionFlowTest {
     flow.submit("Theirs", formIn(flow.submit("", split, saver)), saver);
 
     assertThat(boxes).containsExactly(Map.of(1, 2, 2, 3, 3, 0, 4, 0), Map.of(1, 3, 3, 0, 4, 0));
+  }
+
+  @Test
+  void puts_in_the_page_what_each_recommendations_box_was_opened_with() {
+    SectionEditor listing = editor("").listing(new RecommendationFields(List.of("Audit.")));
+    Object form =
+        ((PageModel)
+                new SectionFlow<String>(text -> listing, FLOW.pages())
+                    .show("", FormData.empty())
+                    .getEntity())
+            .variables()
+            .get("form");
+
+    assertThat(
+            TestPageRenderer.TEMPLATES.render(
+                "sections/recommendations.vm", Map.of("editor", listing, "form", form)))
+        .contains(
+            "name=\"opened-report-recommendation-1\" value=\"" + SectionInput.hashOf("Audit."));
   }
 }

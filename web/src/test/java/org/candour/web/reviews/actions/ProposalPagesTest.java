@@ -293,4 +293,16 @@ class ProposalPagesTest {
         new RecommendationForm(proposed, FRAME, Optional.of(id))
             .flow(Optional.empty(), Optional.empty(), BUTTONS));
   }
+
+  @Test
+  void the_response_form_moves_actions_only_if_the_replacement_is_said_to_be_new_words() {
+    CaseView view = PlanFixture.proposed().view();
+    ResponseForm form = new ResponseForm(view, view.assessment().plan().recommendations().get(0));
+    FormData sent =
+        TestPageRenderer.formData("response", "SUPERSEDED", "supersededBy", "recommendation-2");
+
+    assertThat(shown(form.flow())).contains("name=\"reworded\"");
+    assertThat(form.command(sent).reworded()).isFalse();
+    assertThat(form.command(sent.with("reworded", "yes")).reworded()).isTrue();
+  }
 }
