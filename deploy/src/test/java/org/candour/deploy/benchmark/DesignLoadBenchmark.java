@@ -36,6 +36,8 @@ class DesignLoadBenchmark {
   private static final List<String> STAGES = List.of("required", "aim", "overload");
   private static final Duration EVERY = Duration.ofSeconds(10);
   private static final double TARGET_MILLIS = 500;
+  private static final double SAVING_AIM_MILLIS = 150;
+  private static final double SLOWEST_AIM_MILLIS = 1_000;
   private static final double LONGEST_READ_MILLIS = 6_000;
   private static final double LONGEST_JOB_WAIT_SECONDS = 60;
 
@@ -44,8 +46,8 @@ class DesignLoadBenchmark {
 
   private final int partnerships = HostedService.size("partnerships", 300);
   private final int cases = HostedService.size("cases", 150_000);
-  private final int users = HostedService.size("users", 500);
-  private final int aimUsers = users * 3 / 2;
+  private final int users = HostedService.size("users", 1_000);
+  private final int aimUsers = users * 2;
   private final Duration duration = Duration.ofSeconds(HostedService.size("duration", 120));
   private final Duration warmUp = Duration.ofSeconds(HostedService.size("warmup", 240));
   private final Set<String> stages =
@@ -170,9 +172,15 @@ class DesignLoadBenchmark {
     System.out.println(
         CacheUse.of(result.to().metrics()).describeSince(CacheUse.of(result.from().metrics())));
     printVerdict("requirement", result);
+    LoadResult saves = result.only(SimulatedPageUser.SAVE);
+    printVerdict("requirement of a p95 for saving", saves.p95(), TARGET_MILLIS);
+    printVerdict("aim of a p95 for saving", saves.p95(), SAVING_AIM_MILLIS);
+    printVerdict("aim of a slowest action", result.slowest(), SLOWEST_AIM_MILLIS);
     progress("reminders have reached " + node.jobs().partnershipsVisited() + " partnerships");
     progress(node.service().mailServer().getReceivedMessages().length + " emails sent so far");
     softly.assertThat(result.p95()).as("p95 of %d users", users).isLessThan(TARGET_MILLIS);
+    softly.assertThat(saves.samples()).as("saves of %d users", users).isNotEmpty();
+    softly.assertThat(saves.p95()).as("p95 of saving").isLessThan(TARGET_MILLIS);
     softly.assertThat(result.refusals()).as("reads refused to %d users", users).isZero();
   }
 
@@ -193,6 +201,11 @@ class DesignLoadBenchmark {
     System.out.printf(
         "the %s of a p95 under %.0f ms, with nothing refused and no errors, is %s%n",
         goal, TARGET_MILLIS, met ? "met" : "MISSED");
+  }
+
+  private static void printVerdict(String goal, double millis, double limit) {
+    System.out.printf(
+        "the %s under %.0f ms is %s%n", goal, limit, millis < limit ? "met" : "MISSED");
   }
 
   /** Doubles the rate of the aim, and then returns to the required load. */

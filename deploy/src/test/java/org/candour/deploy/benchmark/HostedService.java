@@ -43,7 +43,7 @@ import org.candour.proof.ByteString;
  *
  * @param startTime from starting the process until it served its first page
  */
-record HostedService(
+public record HostedService(
     SmallHeapService running, GreenMail mailServer, DataClock clock, Duration startTime)
     implements AutoCloseable {
   /** The partnerships that the demo itself opens. */
@@ -151,7 +151,7 @@ record HostedService(
     }
   }
 
-  static HostedService start(Path home) throws Exception {
+  public static HostedService start(Path home) throws Exception {
     return start(home, Map.of());
   }
 
@@ -200,6 +200,16 @@ record HostedService(
       service.close();
       throw e;
     }
+  }
+
+  /** Returns the service's process, with its address. */
+  public RunningService process() {
+    return running.service();
+  }
+
+  /** Sizes the buffer pool as in production. The embedded database is sized for the demo. */
+  public void enlargeBufferPool() {
+    assertThat(query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
   }
 
   /** Returns the time by the service's clock. */

@@ -40,6 +40,15 @@ record LoadResult(Reading from, Reading to, List<Sample> samples) {
     return percentile(samples, 95);
   }
 
+  double slowest() {
+    return percentile(samples, 100);
+  }
+
+  LoadResult only(String action) {
+    return new LoadResult(
+        from, to, samples.stream().filter(sample -> sample.action().equals(action)).toList());
+  }
+
   long refusals() {
     return samples.stream().filter(Sample::refused).count();
   }

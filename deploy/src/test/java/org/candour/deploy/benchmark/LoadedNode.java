@@ -13,15 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.people.auth.SessionService;
 import org.candour.deploy.benchmark.LoadResult.Reading;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
 
 /** A node that is ready for the design load, with its reminders held back. */
 final class LoadedNode implements AutoCloseable {
-  /** A partnership's first user is in the business unit, and the others take these in turn. */
+  private static final List<String> UNIT = List.of(SmallHeapService.MANAGER.id(), "martin-ellery");
   private static final List<String> PARTNERS = List.of("tom-ferris", "imran-qureshi", "priya-nair");
 
   private static final long SIGNING_SECONDS = 300;
@@ -48,8 +50,7 @@ final class LoadedNode implements AutoCloseable {
 
   /** Signs the users in, prepares the first pack, and waits until the node has signed its heads. */
   void prepare(int userCount, int partnerships) throws Exception {
-    // as a production database would be sized; the embedded one is sized for the demo
-    assertThat(service.query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
+    service.enlargeBufferPool();
     signIn(userCount, partnerships);
     // as a load balancer would, so that the first health check is not made in overload
     service.running().manager().page("/health/ready");
@@ -67,6 +68,8 @@ final class LoadedNode implements AutoCloseable {
     List<String> opened = new ArrayList<>(open);
     opened.addAll(
         service.query(references + "<> 'open' limit " + open.size() / 4).lines().toList());
+    long unitUsers = IntStream.range(0, count).filter(LoadedNode::isInUnit).count();
+    int largestUnit = (int) ((unitUsers + partnerships - 1) / partnerships);
     DemoSignInClient door = service.running().door();
     // without a thread pool, whose hand-overs would take CPU time from the service
     HttpClient http =
@@ -79,24 +82,41 @@ final class LoadedNode implements AutoCloseable {
       SessionService sessions =
           new SessionService(
               store, service.clock().source(), new SessionLimits(day, day, Duration.ZERO, day));
+      int inUnits = 0;
       for (int user = 0; user < count; user++) {
-        int copy = user % partnerships + 1;
-        boolean unit = user < partnerships;
-        String name = unit ? SmallHeapService.MANAGER.id() : PARTNERS.get(user % PARTNERS.size());
-        String session =
-            sessions.begin(PartnershipCopier.person(name, copy), Optional.empty()).value();
+        boolean unit = isInUnit(user);
+        // each kind of user is dealt to the partnerships in turn
+        int number = unit ? inUnits++ : user - inUnits;
+        int copy = number % partnerships + 1;
+        int place = number / partnerships;
+        List<String> names = unit ? UNIT : PARTNERS;
+        PersonId person = PartnershipCopier.person(names.get((copy + place) % names.size()), copy);
         users.add(
             new SimulatedPageUser(
-                PageClient.of(door, session).using(http),
+                PageClient.of(door, sessions.begin(person, Optional.empty()).value()).using(http),
                 PartnershipCopier.partnership(copy),
                 unit ? opened : List.of(),
-                unit ? open : List.of(),
+                unit ? share(open, place, largestUnit) : List.of(),
                 user * 7_919L));
       }
     }
   }
 
-  /** Returns this many users in a fixed random order. The business units are the first to count. */
+  /** Three in five users, so that the share of saves does not depend on the number of users. */
+  private static boolean isInUnit(int user) {
+    return user % 5 < 3;
+  }
+
+  /** Gives colleagues different cases to change, so that no save replaces or refuses another. */
+  private static List<String> share(List<String> open, int place, int colleagues) {
+    assertThat(open).as("open cases in a partnership").hasSizeGreaterThanOrEqualTo(colleagues);
+    return IntStream.range(0, open.size())
+        .filter(index -> index % colleagues == place)
+        .mapToObj(open::get)
+        .toList();
+  }
+
+  /** Returns this many users in a fixed random order. */
   List<SimulatedPageUser> users(int count) {
     List<SimulatedPageUser> chosen = new ArrayList<>(users.subList(0, count));
     Collections.shuffle(chosen, new Random(1));

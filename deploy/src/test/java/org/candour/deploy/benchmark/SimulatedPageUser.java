@@ -13,14 +13,14 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.jsoup.Jsoup;
 
 /**
- * A signed-in user of the pages. Of twenty actions, five open the home page, six a case and one
- * each of seven other pages. The business unit changes a case's details in the other two; anyone
+ * A signed-in user of the pages. Of twenty actions, four open the home page, five a case and one
+ * each of nine other pages. The business unit changes a case's details in the other two; anyone
  * else opens a case.
  */
 final class SimulatedPageUser {
   static final String SAVE = "save and show the case";
 
-  private static final String MIX = "hhhhhcccccclwmaoysee";
+  private static final String MIX = "hhhhccccclwgmaoysnee";
   private static final Pattern CASE_LINK = Pattern.compile("/cases/([A-Z][A-Z0-9-]+)");
   private static final String NAME = "fact-subject-name";
 
@@ -97,6 +97,10 @@ final class SimulatedPageUser {
           case 'h' -> Map.entry("home page", "/work");
           case 'l' -> Map.entry("case list", "/cases");
           case 'w' -> Map.entry("everyone's tasks", "/work?whose=all");
+          case 'g' ->
+              editable.isEmpty()
+                  ? Map.entry("home page", "/work")
+                  : Map.entry("waiting for others", "/waiting");
           case 'm' -> Map.entry("meetings", "/meetings");
           case 'a' -> Map.entry("actions", "/actions");
           case 'o' ->
@@ -104,6 +108,7 @@ final class SimulatedPageUser {
                   ? Map.entry("meetings", "/meetings")
                   : Map.entry("overview", "/overview");
           case 'y' -> Map.entry("case history", aCase + "/history");
+          case 'n' -> Map.entry("case log", aCase + "/log");
           case 's' -> Map.entry("case steps", aCase + "/steps");
           default -> Map.entry("case page", aCase);
         };
