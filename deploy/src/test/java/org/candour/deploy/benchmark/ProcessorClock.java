@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * Reads the processor time that a service, its JIT compiler and its database have used. Linux only.
  */
-final class ProcessorClock {
+public final class ProcessorClock {
   private static final int MILLIS_PER_TICK = 10;
 
   /**
@@ -30,7 +30,7 @@ final class ProcessorClock {
    *
    * @param jvm the JVM's time, with garbage collection but without compilation
    */
-  record Times(long jvm, long compiler, long database) {
+  public record Times(long jvm, long compiler, long database) {
     Times minus(Times other) {
       return new Times(jvm - other.jvm, compiler - other.compiler, database - other.database);
     }
@@ -45,11 +45,11 @@ final class ProcessorClock {
     }
   }
 
-  ProcessorClock(ProcessHandle service) {
+  public ProcessorClock(ProcessHandle service) {
     this.service = service;
   }
 
-  Times read() {
+  public Times read() {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + service.pid() + "/task"))) {
       threads.forEach(this::readThread);
     } catch (IOException e) {

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /** Measures throughput per second. */
-final class Throughput {
+public final class Throughput {
   private Throughput() {}
 
   /** Runs a fixed number of tasks, numbered from 0, with each thread taking the next. */
@@ -35,7 +35,7 @@ final class Throughput {
     }
   }
 
-  static double median(double... runs) {
+  public static double median(double... runs) {
     double[] sorted = runs.clone();
     Arrays.sort(sorted);
     return sorted[sorted.length / 2];
