@@ -64,7 +64,10 @@ record CaseloadInput(Partnership partnership, Caseload cases) {
             Kind.READ,
             in -> in.unit().page("/cases?status=open"),
             (in, form) ->
-                in.unit().submit(form, "text", in.surname()).holds(in.sought().reference())),
+                in.cases
+                    .colleague()
+                    .submit(form, "text", in.surname())
+                    .holds(in.sought().reference())),
         read("search, surname, API", in -> in.search(in.surname()).holds(in.sought().reference())),
         read("search, common word, API", in -> in.citesCases(in.search(Words.COMMON))),
         prepared(

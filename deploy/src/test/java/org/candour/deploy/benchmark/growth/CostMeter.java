@@ -13,7 +13,12 @@ record CostMeter(ProcessorClock clock, int rounds) {
   /** The clock ticks every 10 ms, so a shorter sample would be too coarse. */
   private static final long SAMPLE_MILLIS = 250;
 
-  private static final int MOST_READS = 25;
+  /**
+   * Keeps a row within the rate limits. A read that is too cheap to fill a sample is mostly fixed
+   * cost, so its ratio is far from the limit.
+   */
+  private static final int MOST_READS = 10;
+
   private static final int WRITES = 3;
 
   /** A request that costs this much warms itself up, and varies too little to need more rounds. */

@@ -10,9 +10,10 @@ import org.candour.deploy.benchmark.growth.Row.Kind;
 /**
  * A year's reviews, each with findings, actions and the actions' files.
  *
+ * @param program calls the API, so that the pages have a rate limit to themselves
  * @param content a word from each finding, action and file
  */
-record EvidenceInput(User unit, List<String> references, List<String> content) {
+record EvidenceInput(User unit, User program, List<String> references, List<String> content) {
   private static final String EVIDENCE = "/learning/evidence";
   private static final int OF_EACH = 3;
 
@@ -25,7 +26,7 @@ record EvidenceInput(User unit, List<String> references, List<String> content) {
             read("evidence, check, page", EvidenceInput::check),
             read(
                 "evidence, check, API",
-                in -> in.unit.get(EVIDENCE).holdsAtLeast(in.references.size(), in.references)),
+                in -> in.program.get(EVIDENCE).holdsAtLeast(in.references.size(), in.references)),
             prepared(
                 "evidence, download, page",
                 Kind.READ,
@@ -33,12 +34,13 @@ record EvidenceInput(User unit, List<String> references, List<String> content) {
                 (in, form) -> in.unit.submit(form, "about", "BOTH").holdsWords(in.content)),
             read(
                 "evidence, download, API",
-                in -> in.unit.post(EVIDENCE + "/download", "{}").holdsWords(in.content))));
+                in -> in.program.post(EVIDENCE + "/download", "{}").holdsWords(in.content))));
   }
 
   private static EvidenceInput generate(Partnership partnership, int size) {
     EvidenceInput input =
-        new EvidenceInput(partnership.unit(), new ArrayList<>(), new ArrayList<>());
+        new EvidenceInput(
+            partnership.unit(), partnership.addColleague(), new ArrayList<>(), new ArrayList<>());
     partnership.police();
     for (int review = 0; review < size; review++) {
       input.addReview(partnership);
