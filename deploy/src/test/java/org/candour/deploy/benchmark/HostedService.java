@@ -61,7 +61,7 @@ public record HostedService(
   }
 
   /** Returns a data directory that holds the demo and one referral that went no further. */
-  static Path demo() throws Exception {
+  public static Path demo() throws Exception {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
     try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
       DemoSignInClient door = DemoSignInClient.of(HttpClient.newHttpClient(), service.baseUrl());

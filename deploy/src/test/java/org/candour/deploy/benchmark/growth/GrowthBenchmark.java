@@ -2,14 +2,11 @@ package org.candour.deploy.benchmark.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.deploy.benchmark.HostedService;
 import org.candour.deploy.benchmark.ProcessorClock;
 import org.candour.deploy.launch.RunningService;
-import org.candour.deploy.launch.SeededDemo;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -52,8 +49,7 @@ class GrowthBenchmark {
   @Test
   void ten_times_the_input_costs_at_most_twelve_times_as_much() throws Exception {
     assertThat(chosen()).as("rows that match %s", ONLY).isNotEmpty();
-    Path home = Files.createDirectories(SeededDemo.copy("growth-home"));
-    try (HostedService hosted = HostedService.start(home)) {
+    try (HostedService hosted = HostedService.start(HostedService.demo())) {
       RunningService service = hosted.process();
       hosted.enlargeBufferPool();
       try (Host host = new Host(service.baseUrl(), service.systemProperties())) {
