@@ -35,7 +35,9 @@ record ReminderInput(Partnership partnership, List<Organisation> agencies, List<
                 Kind.WRITE,
                 in -> in.unit().page("/waiting/remind?task=" + in.tasks.get(0)),
                 (in, form) ->
-                    in.unit().submit(form, "tasks", in.tasks.get(0)).holds("The reminder")),
+                    in.unit()
+                        .submit(form, "tasks", in.tasks.get(0))
+                        .holds("We are emailing the reminder")),
             write("remind all, API", in -> in.chase("/waiting/reminders", "")),
             write(
                 "record a call and a promise for all, API",
