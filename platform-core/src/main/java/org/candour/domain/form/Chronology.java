@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.rule.Plural;
 import org.candour.domain.time.TimeOfDayParser;
@@ -180,36 +183,57 @@ public final class Chronology {
     return Optional.ofNullable(entry.get(TIME)).map(Value::displayText).orElse("");
   }
 
-  /**
-   * Orders entries by date and time. Entries without a time come first on their day, and undated
-   * entries come last.
-   */
-  public static final Comparator<Map<String, Value>> IN_ORDER =
-      Comparator.<Map<String, Value>, LocalDate>comparing(entry -> day(entry).orElse(LocalDate.MAX))
-          .thenComparingInt(entry -> time(entry).map(LocalTime::toSecondOfDay).orElse(-1));
-
   /** Sorts the entries chronologically. The sort is stable. */
   public static Value.Rows sorted(List<Map<String, Value>> entries) {
-    List<Map<String, Value>> all = new ArrayList<>(entries);
-    all.sort(IN_ORDER);
-    return new Value.Rows(all);
+    return new Value.Rows(inOrder(entries, entry -> entry));
+  }
+
+  /**
+   * Orders things by the date and time in their cells. Those without a time come first on their
+   * day, and undated ones come last. The sort is stable.
+   */
+  public static <T> List<T> inOrder(List<T> entries, Function<T, Map<String, Value>> cells) {
+    return inOrder(entries, cells, Chronology::secondOfDay);
+  }
+
+  /** The same, with another way to order a day's entries. */
+  public static <T> List<T> inOrder(
+      List<T> entries,
+      Function<T, Map<String, Value>> cells,
+      ToIntFunction<Map<String, Value>> withinDay) {
+    // Reading a time is slow, so it is done once for each entry and not for each comparison.
+    record Timed<E>(E entry, long day, int time) {}
+    return entries.stream()
+        .map(
+            entry -> {
+              Map<String, Value> own = cells.apply(entry);
+              return new Timed<>(
+                  entry, day(own).orElse(LocalDate.MAX).toEpochDay(), withinDay.applyAsInt(own));
+            })
+        .sorted(Comparator.<Timed<T>>comparingLong(Timed::day).thenComparingInt(Timed::time))
+        .map(Timed::entry)
+        .toList();
+  }
+
+  /** Returns the second of the day at which an entry happened, or -1 if it gives no time. */
+  public static int secondOfDay(Map<String, Value> entry) {
+    return time(entry).map(LocalTime::toSecondOfDay).orElse(-1);
   }
 
   /** Summarises the entries as a count and date range, since the full list could fill pages. */
   static String summary(Value.Rows entries) {
     int size = entries.rows().size();
     String count = Plural.groupedCount(size, "entry", "entries");
-    List<String> days =
-        entries.rows().stream()
+    List<Value> days =
+        inOrder(entries.rows(), entry -> entry).stream()
             .filter(entry -> day(entry).isPresent())
-            .sorted(IN_ORDER)
-            .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::displayText).stream())
+            .flatMap(entry -> Stream.ofNullable(entry.get(DAY)))
             .toList();
     if (days.isEmpty()) {
       return count;
     }
-    String first = days.get(0);
-    String last = days.get(days.size() - 1);
+    String first = days.get(0).displayText();
+    String last = days.get(days.size() - 1).displayText();
     return count + (first.equals(last) ? ", of " + first : ", " + first + " to " + last);
   }
 }

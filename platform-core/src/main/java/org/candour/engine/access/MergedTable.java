@@ -92,7 +92,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
       }
     }
     if (asked.filter(field -> field.kind() == FieldKind.CHRONOLOGY).isPresent()) {
-      lines.sort(Map.Entry.comparingByKey(Chronology.IN_ORDER));
+      lines = new ArrayList<>(Chronology.inOrder(lines, Map.Entry::getKey));
     }
     lines.sort(
         Comparator.comparing(

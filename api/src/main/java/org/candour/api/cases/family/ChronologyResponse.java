@@ -3,6 +3,7 @@ package org.candour.api.cases.family;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.CaseChronology;
@@ -11,7 +12,6 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.time.PartialDate;
-import org.candour.engine.family.Family;
 
 /** The agencies' chronologies in a case, merged in date order. */
 public record ChronologyResponse(
@@ -47,11 +47,12 @@ public record ChronologyResponse(
   static ChronologyResponse of(CaseView view) {
     CaseChronology chronology = CaseChronology.of(view);
     Facts facts = view.assessment().facts();
+    Function<ChronologyEvent, List<String>> mentions = ChronologyEvent.mentionsOf(view.family());
     return new ChronologyResponse(
         chronology.headline(),
         chronology.complete(),
         facts.dayOf(Meaning.INCIDENT_DATE).or(() -> facts.dayOf(Meaning.SUBJECT_DEATH)),
-        chronology.events().stream().map(event -> event(event, view.family())).toList(),
+        chronology.events().stream().map(event -> event(event, mentions.apply(event))).toList(),
         chronology.subjects().stream()
             .map(
                 subject ->
@@ -60,7 +61,7 @@ public record ChronologyResponse(
             .toList());
   }
 
-  private static Event event(ChronologyEvent event, Family family) {
+  private static Event event(ChronologyEvent event, List<String> mentions) {
     return new Event(
         Optional.of(event.agency()).filter(id -> !id.isEmpty()),
         event.agencyName(),
@@ -73,7 +74,7 @@ public record ChronologyResponse(
         event.comments(),
         event.seen(),
         event.isKey(),
-        event.mentioned(family),
+        mentions,
         Chronology.whoSeen(event.cells()));
   }
 }

@@ -36,10 +36,7 @@ public record CaseChronology(
     boolean complete,
     List<ChronologyEvent> events) {
   public CaseChronology {
-    events =
-        events.stream()
-            .sorted(Comparator.comparing(ChronologyEvent::cells, Chronology.IN_ORDER))
-            .toList();
+    events = Chronology.inOrder(events, ChronologyEvent::cells);
   }
 
   /** Works out each subject's gap, provided that the user sees every chronology. */
@@ -124,8 +121,11 @@ public record CaseChronology(
 
   /** Returns each agency's events by its id, with the agencies in order of name. */
   public Map<String, List<ChronologyEvent>> byAgency() {
-    return events.stream()
-        .sorted(Comparator.comparing(ChronologyEvent::agencyName, NameComparator.UK))
+    Map<String, List<ChronologyEvent>> byName =
+        events.stream().collect(Collectors.groupingBy(ChronologyEvent::agencyName));
+    return byName.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(NameComparator.UK))
+        .flatMap(named -> named.getValue().stream())
         .collect(
             Collectors.groupingBy(
                 ChronologyEvent::agency, LinkedHashMap::new, Collectors.toList()));

@@ -1,9 +1,12 @@
 package org.candour.application.cases.family;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
@@ -23,6 +26,8 @@ import org.candour.engine.family.SeenSubjects;
  */
 public record ChronologyEvent(
     String agency, String agencyName, Field field, Map<String, Value> cells) {
+  private static final Pattern POSSESSIVE = Pattern.compile("['’]s\\b");
+
   private static final Set<String> STANDARD_COLUMNS =
       Set.of(
           Chronology.DAY,
@@ -73,21 +78,32 @@ public record ChronologyEvent(
   }
 
   /**
-   * Returns the ids of the members whose first name, or that of an alias, is a word in the text.
+   * Returns what finds the ids of the members whose first name, or that of an alias, is a word in
+   * an event's text.
    */
-  public List<String> mentioned(Family family) {
-    String text =
-        cells.values().stream()
-            .filter(Value.Text.class::isInstance)
-            .map(cell -> asWords(cell.displayText().replaceAll("['’]s\\b", "")))
-            .collect(Collectors.joining());
-    return family.members().stream()
-        .filter(
-            member ->
-                member.identity().names().stream()
-                    .anyMatch(name -> text.contains(asWords(FamilyMember.shortForm(name)))))
-        .map(FamilyMember::id)
-        .toList();
+  public static Function<ChronologyEvent, List<String>> mentionsOf(Family family) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    for (FamilyMember member : family.members()) {
+      names.put(
+          member.id(),
+          member.identity().names().stream()
+              .map(name -> asWords(FamilyMember.shortForm(name)))
+              .toList());
+    }
+    return event -> {
+      String text = event.words();
+      return names.entrySet().stream()
+          .filter(member -> member.getValue().stream().anyMatch(text::contains))
+          .map(Map.Entry::getKey)
+          .toList();
+    };
+  }
+
+  private String words() {
+    return cells.values().stream()
+        .filter(Value.Text.class::isInstance)
+        .map(cell -> asWords(POSSESSIVE.matcher(cell.displayText()).replaceAll("")))
+        .collect(Collectors.joining());
   }
 
   private static String asWords(String text) {

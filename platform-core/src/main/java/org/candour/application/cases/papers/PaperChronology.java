@@ -130,9 +130,7 @@ public record PaperChronology(
     List<Line> lines = new ArrayList<>(births(events));
     UnclearTimes times =
         order == EventOrder.BY_TIME ? UnclearTimes.among(events) : UnclearTimes.UNMARKED;
-    events.stream()
-        .sorted(order.comparator())
-        .forEach(event -> lines.add(line(event, times, notes.apply(event))));
+    order.sort(events).forEach(event -> lines.add(line(event, times, notes.apply(event))));
     lines.addAll(incidents());
     lines.addAll(deaths());
     lines.sort(Comparator.comparing(Line::day));

@@ -283,11 +283,11 @@ public final class ReviewRecord {
 
   /** Returns the events that agencies marked as key in their chronologies, in date order. */
   List<ChronologyEvent> keyEvents(ReportTemplate template) {
-    return chronologies(template)
-        .flatMap(ReviewRecord::events)
-        .filter(ChronologyEvent::isKey)
-        .sorted(eventOrder.comparator())
-        .toList();
+    return eventOrder.sort(
+        chronologies(template)
+            .flatMap(ReviewRecord::events)
+            .filter(ChronologyEvent::isKey)
+            .toList());
   }
 
   /**
@@ -302,9 +302,11 @@ public final class ReviewRecord {
             Map.entry(answer.sequence() + "-" + answer.field().id() + "-" + row, rows.get(row)));
       }
     }
-    found.sort(Map.Entry.comparingByValue(eventOrder.comparator()));
+
     Map<String, ChronologyEvent> byId = new LinkedHashMap<>();
-    found.forEach(event -> byId.put(event.getKey(), event.getValue()));
+    eventOrder
+        .sort(found, Map.Entry::getValue)
+        .forEach(event -> byId.put(event.getKey(), event.getValue()));
     return byId;
   }
 

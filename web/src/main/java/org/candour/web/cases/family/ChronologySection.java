@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.cases.family.ChronologyEvent;
@@ -169,8 +170,9 @@ public record ChronologySection(
                       member.id(),
                       new Selection(name, "show=person&member=" + member.id(), new ArrayList<>())));
     }
+    Function<ChronologyEvent, List<String>> mentions = ChronologyEvent.mentionsOf(family);
     for (ChronologyEvent event : chronology.events()) {
-      Stream.concat(event.mentioned(family).stream(), Chronology.whoSeen(event.cells()).stream())
+      Stream.concat(mentions.apply(event).stream(), Chronology.whoSeen(event.cells()).stream())
           .distinct()
           .flatMap(id -> Stream.ofNullable(choices.get(id)))
           .forEach(choice -> choice.events().add(event));

@@ -153,8 +153,12 @@ class ChronologySectionTest {
             new FamilyMember(Family.SUBJECT, Map.of("name", new Value.Text("Child Rowan"))),
             List.of());
 
-    assertThat(event("police", "2026", "A child cried.", "").mentioned(family)).isEmpty();
-    assertThat(event("police", "2026", "Child Rowan’s aunt rang.", "").mentioned(family))
+    assertThat(
+            ChronologyEvent.mentionsOf(family).apply(event("police", "2026", "A child cried.", "")))
+        .isEmpty();
+    assertThat(
+            ChronologyEvent.mentionsOf(family)
+                .apply(event("police", "2026", "Child Rowan’s aunt rang.", "")))
         .containsExactly(Family.SUBJECT);
   }
 
