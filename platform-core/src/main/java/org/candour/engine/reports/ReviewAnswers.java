@@ -1,7 +1,10 @@
 package org.candour.engine.reports;
 
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,6 +15,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.Sitting;
@@ -28,32 +32,63 @@ import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
 /**
- * The answers that a journal holds for one review, with corrections applied.
- *
- * @param wholeCase false for a report that was submitted when it quoted only its own review's
- *     referrals, with the family's addresses
+ * The answers that a journal holds for one review, with corrections applied. A report asks for them
+ * hundreds of times, so each is read only once. An instance is for one thread.
  */
-public record ReviewAnswers(
-    Framework framework,
-    Facts facts,
-    ReviewStatus review,
-    Journal journal,
-    List<CaseReferral> referrals,
-    boolean wholeCase) {
+public final class ReviewAnswers {
+  private final Framework framework;
+  private final Facts facts;
+  private final ReviewStatus review;
+  private final Journal journal;
+  private final List<CaseReferral> referrals;
+  private final boolean wholeCase;
+  private final List<KnownEntry> corrections;
+  private final IdentityHashMap<CaseReferral, List<ReviewAnswer>> byReferral =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<StepStatus, List<ReviewAnswer>> byStep = new IdentityHashMap<>();
+  private final IdentityHashMap<ReportTemplate, List<ReviewAnswer>> quotable =
+      new IdentityHashMap<>();
 
+  /**
+   * Reads a review's answers from the journal of these referrals.
+   *
+   * @param wholeCase false for a report that was submitted when it quoted only its own review's
+   *     referrals, with the family's addresses
+   */
   public ReviewAnswers(
       Framework framework,
       Facts facts,
       ReviewStatus review,
       CaseReferrals referrals,
       boolean wholeCase) {
-    this(
-        framework,
-        facts,
-        review,
-        referrals.journal(),
-        wholeCase ? referrals.all() : referrals.filedUnder(review.review()),
-        wholeCase);
+    this.framework = framework;
+    this.facts = facts;
+    this.review = review;
+    this.journal = referrals.journal();
+    this.referrals = wholeCase ? referrals.all() : referrals.filedUnder(review.review());
+    this.wholeCase = wholeCase;
+    this.corrections = journal.activeEntries(CorrectionEvent.Corrected.class).toList();
+  }
+
+  public Framework framework() {
+    return framework;
+  }
+
+  public Facts facts() {
+    return facts;
+  }
+
+  public ReviewStatus review() {
+    return review;
+  }
+
+  public List<CaseReferral> referrals() {
+    return referrals;
+  }
+
+  /** Whether it has the referrals of the case's other reviews. */
+  public boolean wholeCase() {
+    return wholeCase;
   }
 
   /**
@@ -61,6 +96,10 @@ public record ReviewAnswers(
    * the decision. Drafted text, key events and the editor's sources all come from here.
    */
   public Stream<ReviewAnswer> quotable(ReportTemplate template) {
+    return quotable.computeIfAbsent(template, unread -> readQuotable(unread).toList()).stream();
+  }
+
+  private Stream<ReviewAnswer> readQuotable(ReportTemplate template) {
     return Stream.concat(
         referrals.stream().flatMap(this::ofReferral),
         review.steps().stream()
@@ -122,13 +161,18 @@ public record ReviewAnswers(
 
   /** Returns the answers to a step's own questions, which leaves out any reason for a departure. */
   public Stream<ReviewAnswer> of(StepStatus status) {
+    return byStep.computeIfAbsent(status, unread -> read(unread).toList()).stream();
+  }
+
+  private Stream<ReviewAnswer> read(StepStatus status) {
     Step step = status.step();
     if (step.owner() instanceof Owner.ByAgency) {
+      Map<String, KnownEntry> returns = latestReturns(step);
       return status.byAgency().keySet().stream()
           .sorted(Comparator.comparing(this::agencyName))
           .flatMap(
               agency ->
-                  returnOf(step, agency).stream()
+                  Stream.ofNullable(returns.get(agency))
                       .flatMap(
                           sent ->
                               answers(
@@ -160,8 +204,12 @@ public record ReviewAnswers(
         .flatMap(event -> event.basedOnSitting().stream());
   }
 
-  /** A lone referral needs no name. */
   private Stream<ReviewAnswer> ofReferral(CaseReferral referral) {
+    return byReferral.computeIfAbsent(referral, unread -> readReferral(unread).toList()).stream();
+  }
+
+  /** A lone referral needs no name. */
+  private Stream<ReviewAnswer> readReferral(CaseReferral referral) {
     boolean alone =
         referral.openedReview() && referrals.stream().filter(other -> !other.isNote()).count() == 1;
     String title = wholeCase ? referral.title() : "Referral from " + referral.from();
@@ -193,16 +241,17 @@ public record ReviewAnswers(
         .filter(answer -> !answer.text().isEmpty());
   }
 
-  private Optional<KnownEntry> returnOf(Step step, String agency) {
-    return journal
-        .active()
-        .filter(
-            entry ->
-                entry.event() instanceof ProgressEvent.StepDone done
-                    && done.review().equals(review.review())
-                    && done.step().equals(step.id())
-                    && done.agency().equals(Optional.of(agency)))
-        .reduce((earlier, later) -> later);
+  /** Returns each agency's latest return in a step, by the agency's id. */
+  private Map<String, KnownEntry> latestReturns(Step step) {
+    Map<String, KnownEntry> returns = new HashMap<>();
+    for (KnownEntry entry : journal.active().toList()) {
+      if (entry.event() instanceof ProgressEvent.StepDone done
+          && done.review().equals(review.review())
+          && done.step().equals(step.id())) {
+        done.agency().ifPresent(agency -> returns.put(agency, entry));
+      }
+    }
+    return returns;
   }
 
   private String agencyName(String agency) {
@@ -289,7 +338,7 @@ public record ReviewAnswers(
         .filter(entry -> entry.sequence() == answer.sequence())
         .findFirst()
         .or(() -> journal.find(answer.sequence()))
-        .map(entry -> Attribution.of(answer.source(), entry, id, journal.known()))
+        .map(entry -> Attribution.of(answer.source(), entry, id, corrections))
         .orElseGet(() -> Attribution.ofFact(id, answer.value(), journal.known()));
   }
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.cases.family.ChronologyEvent;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.pathway.ReportTemplate;
@@ -17,14 +18,14 @@ import org.candour.engine.reports.ReportStatus;
  * @param all every recorded event, by id and in date order
  * @param choice the ids that were ticked, once a choice has been saved
  */
-record ReportEvents(Map<String, ChronologyEvent> all, Optional<List<String>> choice) {
+record ReportEvents(Map<String, ChronologyEvent> all, Optional<Set<String>> choice) {
   private static final int MOST_UNCHOSEN = 15;
 
   static ReportEvents of(ReviewRecord record, ReportTemplate template, ReportStatus status) {
     return new ReportEvents(
         record.events(template),
         Optional.ofNullable(status.answers().get(ReportBoxIds.EVENTS))
-            .map(saved -> List.of(saved.asText().orElse("").split(" ", -1))));
+            .map(saved -> Set.copyOf(List.of(saved.asText().orElse("").split(" ", -1)))));
   }
 
   List<ChronologyEvent> printed() {

@@ -18,6 +18,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.assessment.AgencyReturn;
 import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.reports.LaterReply;
 import org.candour.engine.reports.ReportBoxIds;
@@ -108,52 +109,72 @@ record SectionBoxesBuilder(
         recorded);
   }
 
+  /**
+   * What the agencies sent, sorted once for all their boxes.
+   *
+   * @param accounts by the agency's name
+   * @param replies by the agency's id
+   * @param returns by the agency's id
+   * @param paragraphs what the section's saved text has kept of each account, by the agency's name
+   */
+  private record Sent(
+      Map<String, List<ReviewAnswer>> accounts,
+      Map<String, List<LaterReply>> replies,
+      Map<String, List<AgencyReturn>> returns,
+      Map<String, String> paragraphs) {}
+
   private List<ReportBox> agencies(ReportText text) {
+    Map<ReviewAnswer, String> involvement = involvement();
+    Sent sent =
+        new Sent(
+            involvement.keySet().stream().collect(Collectors.groupingBy(ReviewAnswer::source)),
+            material.copiedReplies().stream()
+                .collect(Collectors.groupingBy(reply -> reply.sent().agency())),
+            material.record().answers().returns(material.template()).stream()
+                .collect(Collectors.groupingBy(AgencyReturn::agency)),
+            isSavedAsOneText() ? paragraphsBySource(text, involvement) : Map.of());
     Map<String, ReportBox> boxes = new LinkedHashMap<>();
     for (AgencyReplies kind : material.replies()) {
       for (AgencyReply reply : kind.replies()) {
         if (reply.kind() != AgencyReply.Kind.NOTHING) {
-          boxes.computeIfAbsent(reply.agency(), agency -> agency(reply, text));
+          boxes.computeIfAbsent(reply.agency(), agency -> agency(reply, sent));
         }
       }
     }
     return List.copyOf(boxes.values());
   }
 
-  private ReportBox agency(AgencyReply reply, ReportText text) {
+  private ReportBox agency(AgencyReply reply, Sent sent) {
     String id = ReportBoxIds.ofAgency(reply.agency());
     String recorded =
         Stream.concat(
-                involvement().keySet().stream()
-                    .filter(answer -> answer.source().equals(reply.name()))
+                sent.accounts().getOrDefault(reply.name(), List.of()).stream()
                     .filter(answer -> SuggestedRecommendations.isSomething(answer.text()))
                     .map(this::copy),
-                laterReplies(reply.agency()))
+                sent.replies().getOrDefault(reply.agency(), List.of()).stream()
+                    .map(this::replyText))
             .collect(Collectors.joining("\n\n"));
     Optional<JournalEntry> edit = Optional.ofNullable(material.status().edits().get(section.id()));
     boolean inText =
-        hasSavedText()
-            && !material.status().hasAgencyBoxes(section.id())
+        isSavedAsOneText()
             && reply.sequence().orElse(0L) < material.status().revision(section.id());
     String shown =
         edit.flatMap(
                 entry ->
                     saved(entry.event().answers().get(ReportEvent.ReportSectionSaved.ANSWER + id)))
-            .orElseGet(() -> inText ? attributedTo(reply.name(), text) : recorded);
+            .orElseGet(() -> inText ? sent.paragraphs().getOrDefault(reply.name(), "") : recorded);
     return new ReportBox(
         id,
         reply.name(),
         "If you leave this empty, the report says “" + reply.sentence(material.day()) + "”",
         shown,
         recorded,
-        files(reply),
+        files(sent.returns().getOrDefault(reply.agency(), List.of())),
         Map.of());
   }
 
-  private Stream<String> laterReplies(String agency) {
-    return material.copiedReplies().stream()
-        .filter(reply -> reply.sent().agency().equals(agency))
-        .map(this::replyText);
+  private boolean isSavedAsOneText() {
+    return hasSavedText() && !material.status().hasAgencyBoxes(section.id());
   }
 
   /** The margin dates the return, so a reply that follows a full one gives its own date. */
@@ -169,22 +190,20 @@ record SectionBoxesBuilder(
   }
 
   /** Text that was saved for the whole section has a paragraph for each agency that it kept. */
-  private String attributedTo(String agency, ReportText text) {
-    return material.copies().read(text.asMarkdown(), involvement()).stream()
-        .filter(part -> !part.quoted())
-        .filter(part -> part.source().filter(answer -> answer.source().equals(agency)).isPresent())
-        .map(SourcedText::markdown)
-        .collect(Collectors.joining("\n\n"));
+  private Map<String, String> paragraphsBySource(
+      ReportText text, Map<ReviewAnswer, String> involvement) {
+    return material.copies().read(text.asMarkdown(), involvement).stream()
+        .filter(part -> !part.quoted() && part.source().isPresent())
+        .collect(
+            Collectors.groupingBy(
+                part -> part.source().orElseThrow().source(),
+                Collectors.mapping(SourcedText::markdown, Collectors.joining("\n\n"))));
   }
 
   /** Returns the latest version of each file that came with a return, unless it is restricted. */
-  private Map<String, String> files(AgencyReply reply) {
-    ReviewRecord record = material.record();
+  private Map<String, String> files(List<AgencyReturn> returns) {
     List<KnownEntry> entries =
-        record.answers().returns(material.template()).stream()
-            .filter(asked -> asked.agency().equals(reply.agency()))
-            .flatMap(asked -> asked.entries(record.journal()))
-            .toList();
+        returns.stream().flatMap(asked -> asked.entries(material.record().journal())).toList();
     List<Long> replaced =
         entries.stream()
             .flatMap(entry -> entry.event().attachedFile().flatMap(AttachedFile::replaces).stream())

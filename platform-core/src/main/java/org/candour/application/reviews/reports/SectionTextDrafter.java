@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.Markdown;
 import org.candour.application.common.sections.ReportText;
 import org.candour.domain.criteria.Meaning;
+import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.rule.Sentence;
@@ -30,9 +33,10 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
   Map<ReviewAnswer, String> subheadings(ReportTemplate.Section section) {
     List<ReviewAnswer> answers = record.answers().copiedInto(section, template);
     List<ReviewAnswer> copied = answers.stream().filter(this::isCopied).toList();
+    Function<ReviewAnswer, String> subheading = subheadingAmong(copied, section);
     Map<ReviewAnswer, String> subheadings = new LinkedHashMap<>();
     for (ReviewAnswer answer : answers) {
-      String words = subheading(answer, section, copied);
+      String words = subheading.apply(answer);
       subheadings.put(answer, words.isEmpty() ? "" : Markdown.subheading(words));
     }
     return subheadings;
@@ -63,7 +67,7 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
    * Returns Markdown that answers a question, from the record's answers to those with these ids.
    */
   String answer(ReportTemplate.Section section, List<String> sources) {
-    List<ReviewAnswer> kept = new ArrayList<>();
+    Map<String, ReviewAnswer> kept = new LinkedHashMap<>();
     sources.stream()
         .flatMap(id -> record.answers().to(id, template))
         .filter(answer -> answer.isNarrative() && isCopied(answer))
@@ -123,9 +127,11 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
 
   /** Returns an answer's question, after its source if others could have answered it. */
   static String label(ReviewAnswer answer, List<ReviewAnswer> all) {
-    boolean repeated =
-        all.stream().filter(other -> other.field().id().equals(answer.field().id())).count() > 1;
-    return (answer.fromAgency() || repeated ? answer.source() + ": " : "") + answer.field().label();
+    boolean named =
+        answer.fromAgency()
+            || all.stream().filter(other -> other.field().id().equals(answer.field().id())).count()
+                > 1;
+    return (named ? answer.source() + ": " : "") + answer.field().label();
   }
 
   /** Gives each subject one subheading. Text that needs none comes first. */
@@ -140,13 +146,13 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
                   .map(Sentence::withFullStop)
                   .anyMatch(Sentence.withFullStop(answer.text())::equalsIgnoreCase));
     }
-    Map<String, List<ReviewAnswer>> subjects = new LinkedHashMap<>();
-    subjects.put("", new ArrayList<>());
+    Function<ReviewAnswer, String> subheading = subheadingAmong(answers, section);
+    Map<String, Map<String, ReviewAnswer>> subjects = new LinkedHashMap<>();
+    subjects.put("", new LinkedHashMap<>());
     for (ReviewAnswer answer : answers) {
       add(
           answer,
-          subjects.computeIfAbsent(
-              subheading(answer, section, answers), subject -> new ArrayList<>()));
+          subjects.computeIfAbsent(subheading.apply(answer), subject -> new LinkedHashMap<>()));
     }
     return subjects.entrySet().stream()
         .filter(subject -> !subject.getValue().isEmpty())
@@ -154,17 +160,21 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
         .collect(Collectors.joining("\n\n"));
   }
 
-  /** A meeting often records the referral's account again, or adds to it. */
-  private static void add(ReviewAnswer answer, List<ReviewAnswer> kept) {
+  /**
+   * A meeting often records the referral's account again, or adds to it.
+   *
+   * @param kept the answers so far, by their paragraphs
+   */
+  private static void add(ReviewAnswer answer, Map<String, ReviewAnswer> kept) {
     String paragraph = paragraph(answer);
-    if (kept.stream().noneMatch(earlier -> paragraph(earlier).startsWith(paragraph))) {
-      kept.removeIf(earlier -> paragraph.startsWith(paragraph(earlier)));
-      kept.add(answer);
+    if (kept.keySet().stream().noneMatch(earlier -> earlier.startsWith(paragraph))) {
+      kept.keySet().removeIf(paragraph::startsWith);
+      kept.put(paragraph, answer);
     }
   }
 
-  private String paragraphs(List<ReviewAnswer> answers) {
-    return answers.stream().map(this::cited).collect(Collectors.joining("\n\n"));
+  private String paragraphs(Map<String, ReviewAnswer> kept) {
+    return kept.values().stream().map(this::cited).collect(Collectors.joining("\n\n"));
   }
 
   private static String paragraph(ReviewAnswer answer) {
@@ -187,8 +197,23 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
         .after(paragraph(answer));
   }
 
-  private String subheading(
-      ReviewAnswer answer, ReportTemplate.Section section, List<ReviewAnswer> all) {
+  /** Returns what gives an answer its subheading, in a section that has all these answers. */
+  private Function<ReviewAnswer, String> subheadingAmong(
+      List<ReviewAnswer> all, ReportTemplate.Section section) {
+    Set<ReviewAnswer> involvement = Set.copyOf(record.answers().involvement(template));
+    Set<Field> askedOfAgencies =
+        all.stream()
+            .filter(ReviewAnswer::fromAgency)
+            .map(ReviewAnswer::field)
+            .collect(Collectors.toSet());
+    return answer -> subheading(answer, section, involvement, askedOfAgencies);
+  }
+
+  private static String subheading(
+      ReviewAnswer answer,
+      ReportTemplate.Section section,
+      Set<ReviewAnswer> involvement,
+      Set<Field> askedOfAgencies) {
     String question = answer.field().label();
     if (answer.field().meaning() == Meaning.REASONS
         && section.shows().contains(ReportTemplate.Listing.DECISION)) {
@@ -199,13 +224,10 @@ record SectionTextDrafter(ReviewRecord record, ReportTemplate template, ReportSt
           ? ""
           : ReportText.subheading(question);
     }
-    if (record.answers().involvement(template).contains(answer)) {
+    if (involvement.contains(answer)) {
       return INVOLVEMENT;
     }
-    boolean onlyQuestion =
-        all.stream()
-            .filter(ReviewAnswer::fromAgency)
-            .allMatch(other -> other.field().equals(answer.field()));
+    boolean onlyQuestion = askedOfAgencies.stream().allMatch(answer.field()::equals);
     return onlyQuestion && !SuggestedRecommendations.mentionedIn(question)
         ? "What agencies reported:"
         : ReportText.subheading(question);

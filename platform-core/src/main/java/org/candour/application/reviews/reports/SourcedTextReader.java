@@ -2,8 +2,8 @@ package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,16 +29,18 @@ final class SourcedTextReader {
   /** An answer as it would be copied: its first paragraph has no prefix. */
   private record Copy(ReviewAnswer answer, List<String> prefixes, List<String> paragraphs) {
     Optional<String> after(String paragraph) {
-      return prefixes.stream()
-          .filter(paragraph::startsWith)
-          .findFirst()
-          .map(prefix -> paragraph.substring(prefix.length()));
+      for (String prefix : prefixes) {
+        if (paragraph.startsWith(prefix)) {
+          return Optional.of(paragraph.substring(prefix.length()));
+        }
+      }
+      return Optional.empty();
     }
   }
 
   private final ReviewRecord record;
   private final RestrictedWords restricted;
-  private final Map<ReviewAnswer, Copy> copies = new HashMap<>();
+  private final IdentityHashMap<ReviewAnswer, Copy> copies = new IdentityHashMap<>();
   private final List<ReviewAnswer> quotable;
 
   SourcedTextReader(ReviewRecord record, ReportTemplate template, RestrictedWords restricted) {
