@@ -79,6 +79,15 @@ public final class WordIndex {
     }
   }
 
+  int wordCount() {
+    return words.size();
+  }
+
+  /** Returns one normalised word. */
+  String wordAt(int index) {
+    return words.get(index).plain();
+  }
+
   private static int endOfWord(String text, int start) {
     int previous = text.codePointAt(start);
     int end = start + Character.charCount(previous);

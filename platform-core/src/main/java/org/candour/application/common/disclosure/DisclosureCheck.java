@@ -2,6 +2,7 @@ package org.candour.application.common.disclosure;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,12 @@ public final class DisclosureCheck {
   private final Map<String, CaseIdentifiers> readable = new HashMap<>();
   private @Nullable Map<CaseRow, CaseIdentifiers> everyCase;
   private @Nullable Map<String, CaseIdentifiers> everyReferral;
+
+  // The searches are kept, because a report checks many texts one by one.
+  private final Map<SearchScope.Others, OtherCases> otherCases =
+      new EnumMap<>(SearchScope.Others.class);
+  private final Map<SearchScope.Others, Map<String, Function<IndexedText, List<Hit>>>> referrals =
+      new EnumMap<>(SearchScope.Others.class);
 
   /**
    * What was found in one text.
@@ -110,21 +117,11 @@ public final class DisclosureCheck {
     for (Map<CaseRow, CaseIdentifiers> cases : List.of(scope.own(), scope.linked())) {
       cases.forEach(
           (row, details) ->
-              searchOf(row, details, DisclosureCheck::anyPart, whole).ifPresent(searches::add));
+              searchOf(row, details, anyPart(details), DisclosureCheck::anyPart, whole)
+                  .ifPresent(searches::add));
     }
-    others(scope)
-        .forEach(
-            (row, every) -> {
-              CaseIdentifiers details = scope.soughtIn(row.reference(), every);
-              if (scope.own().keySet().stream().anyMatch(own -> own.id().equals(row.id()))) {
-                details = details.restricting(RestrictedWords.NONE);
-              }
-              if (!scope.exempt().contains(row.id())) {
-                searchOf(row, details, DisclosureCheck::distinctive, whole)
-                    .ifPresent(searches::add);
-              }
-            });
     if (scope.others() != SearchScope.Others.NONE) {
+      searches.addAll(caseSearches(scope, whole));
       searches.addAll(referralSearches(scope, whole));
     }
     Function<IndexedText, List<Hit>> added = anyPart(scope.added());
@@ -143,13 +140,15 @@ public final class DisclosureCheck {
 
   /**
    * Empty if the text has none of the details, which saves working out what the person can read.
+   *
+   * @param all what the method gives for all the details
    */
   private Optional<Search> searchOf(
       CaseRow row,
       CaseIdentifiers details,
+      Function<IndexedText, List<Hit>> all,
       Function<CaseIdentifiers, Function<IndexedText, List<Hit>>> method,
       IndexedText text) {
-    Function<IndexedText, List<Hit>> all = method.apply(details);
     return all.apply(text).isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -161,7 +160,12 @@ public final class DisclosureCheck {
   }
 
   private static Function<IndexedText, List<Hit>> distinctive(CaseIdentifiers details) {
-    return withQuotations(new DistinctiveSearch(details)::in, details.restricted().acrossCases());
+    return distinctive(new DistinctiveSearch(details), details.restricted());
+  }
+
+  private static Function<IndexedText, List<Hit>> distinctive(
+      DistinctiveSearch search, RestrictedWords restricted) {
+    return withQuotations(search::in, restricted.acrossCases());
   }
 
   private static Function<IndexedText, List<Hit>> withQuotations(
@@ -200,10 +204,31 @@ public final class DisclosureCheck {
                             hit -> hit.kind() == IdentifierKind.RESTRICTED && hit.covers(address)));
   }
 
-  private Map<CaseRow, CaseIdentifiers> others(SearchScope scope) {
-    if (scope.others() == SearchScope.Others.NONE) {
-      return Map.of();
+  private List<Search> caseSearches(SearchScope scope, IndexedText text) {
+    List<Search> searches = new ArrayList<>();
+    for (OtherCases.Case other :
+        otherCases
+            .computeIfAbsent(scope.others(), unread -> new OtherCases(everyCase(), scope))
+            .candidates(text)) {
+      CaseRow row = other.row();
+      CaseIdentifiers details = other.details();
+      if (scope.own().keySet().stream().anyMatch(own -> own.id().equals(row.id()))) {
+        details = details.restricting(RestrictedWords.NONE);
+      }
+      if (!scope.exempt().contains(row.id())) {
+        searchOf(
+                row,
+                details,
+                distinctive(other.search(), details.restricted()),
+                DisclosureCheck::distinctive,
+                text)
+            .ifPresent(searches::add);
+      }
     }
+    return searches;
+  }
+
+  private Map<CaseRow, CaseIdentifiers> everyCase() {
     if (everyCase == null) {
       everyCase = request.data().cases().allIdentifiers();
     }
@@ -232,26 +257,35 @@ public final class DisclosureCheck {
 
   /** A person reads all of a referral or none of it. */
   private List<Search> referralSearches(SearchScope scope, IndexedText text) {
+    var access = ReferralAccess.of(request);
+    List<Search> searches = new ArrayList<>();
+    referrals
+        .computeIfAbsent(scope.others(), unread -> searchesOfReferrals(scope))
+        .forEach(
+            (reference, all) -> {
+              if (!all.apply(text).isEmpty()) {
+                referral(reference)
+                    .map(
+                        row ->
+                            new Search(
+                                reference,
+                                row.received(),
+                                all,
+                                access.readsAnswers(row, person) ? all : any -> List.of()))
+                    .ifPresent(searches::add);
+              }
+            });
+    return searches;
+  }
+
+  private Map<String, Function<IndexedText, List<Hit>>> searchesOfReferrals(SearchScope scope) {
     if (everyReferral == null) {
       everyReferral = request.data().cases().referralIdentifiers(this::entriesOf);
     }
-    var access = ReferralAccess.of(request);
-    List<Search> searches = new ArrayList<>();
+    Map<String, Function<IndexedText, List<Hit>>> searches = new TreeMap<>();
     everyReferral.forEach(
-        (reference, details) -> {
-          Function<IndexedText, List<Hit>> all = distinctive(scope.soughtIn(reference, details));
-          if (!all.apply(text).isEmpty()) {
-            referral(reference)
-                .map(
-                    row ->
-                        new Search(
-                            reference,
-                            row.received(),
-                            all,
-                            access.readsAnswers(row, person) ? all : any -> List.of()))
-                .ifPresent(searches::add);
-          }
-        });
+        (reference, details) ->
+            searches.put(reference, distinctive(scope.soughtIn(reference, details))));
     return searches;
   }
 

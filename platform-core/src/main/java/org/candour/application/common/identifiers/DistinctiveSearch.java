@@ -2,6 +2,7 @@ package org.candour.application.common.identifiers;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.SearchNormaliser;
@@ -14,42 +15,91 @@ import org.candour.engine.matching.WordIndex;
  * Finds the details that single out a case among all of a partnership's: full names, house numbers
  * with their street, postcodes, reference numbers, and dates that are given as a birth or death. A
  * first name or a bare date would match some case in any text.
+ *
+ * <p>The details are parsed once, so one search can be used for many texts.
  */
-public record DistinctiveSearch(CaseIdentifiers identifiers) {
+public final class DistinctiveSearch {
+  /** A name of two or more parts, with the ways to write it. */
+  private record Name(
+      String first, String last, List<List<String>> ways, List<FullerName> fuller) {}
+
+  private record Phrase(List<String> words, IdentifierKind kind) {}
+
+  private final CaseIdentifiers identifiers;
+  private final List<Name> names;
+  private final List<Phrase> phrases;
+
+  public DistinctiveSearch(CaseIdentifiers identifiers) {
+    this.identifiers = identifiers;
+    names = identifiers.names().stream().flatMap(name -> parse(name).stream()).toList();
+    phrases =
+        Stream.concat(
+                identifiers.addresses().stream()
+                    .flatMap(address -> PlacePhrases.ofOneHouse(address).stream())
+                    .map(words -> new Phrase(words, IdentifierKind.ADDRESS)),
+                IdentifierSearch.referencesOf(identifiers)
+                    .map(words -> new Phrase(words, IdentifierKind.REFERENCE)))
+            .toList();
+  }
+
   /** Returns every hit, including those that overlap. */
   public List<Hit> in(IndexedText text) {
     List<Hit> hits = new ArrayList<>();
-    identifiers.names().stream().flatMap(name -> fullName(name, text)).forEach(hits::add);
-    identifiers.addresses().stream()
-        .flatMap(address -> PlacePhrases.ofOneHouse(address).stream())
-        .flatMap(words -> phrase(words, IdentifierKind.ADDRESS, text))
-        .forEach(hits::add);
-    IdentifierSearch.referencesOf(identifiers)
-        .flatMap(words -> phrase(words, IdentifierKind.REFERENCE, text))
-        .forEach(hits::add);
-    identifiers.births().forEach(day -> hits.addAll(date(day, IdentifierKind.BIRTH_DATE, text)));
-    identifiers.deaths().forEach(day -> hits.addAll(date(day, IdentifierKind.DEATH_DATE, text)));
-    return Stream.concat(text.asStored(hits).stream(), garbledNames(text)).toList();
+    for (Name name : names) {
+      addFullName(name, text, hits);
+    }
+    for (Phrase phrase : phrases) {
+      for (WordIndex.Span at : text.words.findPhrase(phrase.words())) {
+        hits.add(new Hit(at.start(), at.end(), phrase.kind()));
+      }
+    }
+    if (!text.lifeEvents.isEmpty()) {
+      identifiers.births().forEach(day -> hits.addAll(date(day, IdentifierKind.BIRTH_DATE, text)));
+      identifiers.deaths().forEach(day -> hits.addAll(date(day, IdentifierKind.DEATH_DATE, text)));
+    }
+    return hits.isEmpty() && !text.hasGarbledWords()
+        ? List.of()
+        : Stream.concat(text.asStored(hits).stream(), garbledNames(text)).toList();
+  }
+
+  /** Returns phrases of which a {@linkplain #isPlain plain} text needs one to have any hit. */
+  Stream<String> clues() {
+    return Stream.of(
+            names.stream().flatMap(name -> name.ways().stream()),
+            names.stream()
+                .flatMap(name -> name.fuller().stream())
+                .map(ends -> List.of(ends.last())),
+            phrases.stream().map(Phrase::words))
+        .flatMap(some -> some)
+        .map(words -> String.join(" ", words));
+  }
+
+  /** Whether a text has no garbled word, web address or date of a birth or death. */
+  static boolean isPlain(IndexedText text) {
+    return !text.hasGarbledWords() && text.addresses.isEmpty() && text.lifeEvents.isEmpty();
   }
 
   private Stream<Hit> garbledNames(IndexedText text) {
-    return text.hasGarbledWords()
-        ? identifiers.names().stream()
-            .flatMap(name -> waysToWrite(name, PersonName.partsOf(name)))
-            .flatMap(words -> text.garbled(words, IdentifierKind.NAME))
-        : Stream.empty();
+    return names.stream()
+        .flatMap(name -> name.ways().stream())
+        .flatMap(words -> text.garbled(words, IdentifierKind.NAME));
   }
 
-  private static Stream<List<String>> waysToWrite(String name, List<String> parts) {
+  private static Optional<Name> parse(String name) {
+    List<String> parts = PersonName.partsOf(name);
     if (parts.size() < 2) {
-      return Stream.empty();
+      return Optional.empty();
     }
-    return Stream.of(
-            Stream.of(PersonName.sought(name).words(), parts, parts.subList(0, 2)),
-            firstAndLast(name, parts).map(ends -> List.of(ends.first(), ends.last())),
-            firstAndLast(name, parts).map(ends -> List.of(ends.last(), ends.first())))
-        .flatMap(ways -> ways)
-        .distinct();
+    List<FullerName> fuller = firstAndLast(name, parts).toList();
+    List<List<String>> ways =
+        Stream.of(
+                Stream.of(PersonName.sought(name).words(), parts, parts.subList(0, 2)),
+                fuller.stream().map(ends -> List.of(ends.first(), ends.last())),
+                fuller.stream().map(ends -> List.of(ends.last(), ends.first())))
+            .flatMap(some -> some)
+            .distinct()
+            .toList();
+    return Optional.of(new Name(parts.get(0), parts.get(parts.size() - 1), ways, fuller));
   }
 
   /** Either half of a double-barrelled surname may be used alone. */
@@ -75,37 +125,24 @@ public record DistinctiveSearch(CaseIdentifiers identifiers) {
         .distinct();
   }
 
-  private static Stream<Hit> phrase(List<String> words, IdentifierKind kind, IndexedText text) {
-    return text.words.findPhrase(words).stream().map(at -> new Hit(at.start(), at.end(), kind));
-  }
-
-  private static Stream<Hit> fullName(String name, IndexedText text) {
-    List<String> parts = PersonName.partsOf(name);
-    if (parts.size() < 2) {
-      return Stream.empty();
+  private static void addFullName(Name name, IndexedText text, List<Hit> hits) {
+    for (List<String> words : name.ways()) {
+      for (WordIndex.Span at : text.words.findPhrase(words)) {
+        if (!EverydayWords.isUse(List.of(name.first(), name.last()), text.text, at)) {
+          hits.add(new Hit(at.start(), at.end(), IdentifierKind.NAME));
+        }
+      }
     }
-    String first = parts.get(0);
-    String last = parts.get(parts.size() - 1);
-
-    Stream<Hit> written =
-        waysToWrite(name, parts)
-            .flatMap(words -> phrase(words, IdentifierKind.NAME, text))
-            .filter(
-                hit ->
-                    !EverydayWords.isUse(
-                        List.of(first, last),
-                        text.text,
-                        new WordIndex.Span(hit.start(), hit.end())));
-    String joined = first + last;
-    Stream<Hit> fuller = firstAndLast(name, parts).flatMap(ends -> ends.in(text).stream());
-    return Stream.concat(
-        Stream.concat(written, fuller),
-        text.addresses.stream()
-            .filter(
-                address ->
-                    joined.length() >= IdentifierSearch.SHORTEST_NAME_IN_WORD
-                        && address.text().contains(joined))
-            .map(address -> new Hit(address.start(), address.end(), IdentifierKind.NAME)));
+    for (FullerName ends : name.fuller()) {
+      hits.addAll(ends.in(text));
+    }
+    for (IndexedText.Part address : text.addresses) {
+      String joined = name.first() + name.last();
+      if (joined.length() >= IdentifierSearch.SHORTEST_NAME_IN_WORD
+          && address.text().contains(joined)) {
+        hits.add(new Hit(address.start(), address.end(), IdentifierKind.NAME));
+      }
+    }
   }
 
   private static List<Hit> date(PartialDate day, IdentifierKind kind, IndexedText text) {

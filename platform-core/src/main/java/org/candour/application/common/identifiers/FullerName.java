@@ -38,6 +38,9 @@ record FullerName(String first, String last) {
   List<Hit> in(IndexedText text) {
     List<Span> firsts = text.words.findWord(first);
     List<Span> lasts = firsts.isEmpty() ? List.of() : text.words.findWord(last);
+    if (lasts.isEmpty()) {
+      return List.of();
+    }
     BiPredicate<Span, Span> inBoxes = (from, to) -> isBetween(LABEL, text.text, from, to);
     List<Hit> hits = new ArrayList<>();
     addPairs(firsts, lasts, inBoxes.or((from, to) -> isOneName(text, from, to)), hits);
