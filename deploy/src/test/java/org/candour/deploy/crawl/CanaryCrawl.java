@@ -27,6 +27,7 @@ final class CanaryCrawl {
 
   private static final Pattern TITLE = Pattern.compile("(?s)<head>.*?<title>([^<]*)");
   private static final Pattern PUBLIC_LINK = Pattern.compile("href=\"(/public/[^\"#]+)");
+  private static final Pattern NEXT_PAGE = Pattern.compile("href=\"([^\"]+)\" rel=\"next\"");
   private static final Pattern ENTRY_LINK = Pattern.compile("href=\"(/p/[^\"]+/history/\\d+)\"");
 
   /** Text that is held outside any case, and that a subject access request must still find. */
@@ -160,11 +161,22 @@ final class CanaryCrawl {
       checkTitle(url, response);
       if (route.template().endsWith("{reference}/history")) {
         readEntries(role, response);
+        NEXT_PAGE
+            .matcher(response.body())
+            .results()
+            .findFirst()
+            .ifPresent(next -> readNextPage(role, route, next.group(1)));
       }
     } else if (response.status() >= 500 || response.status() == 429) {
       problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
     }
     return response.isSuccessful();
+  }
+
+  private void readNextPage(Role role, CrawlEndpoint route, String url) {
+    if (!read(role, route, url)) {
+      problems.add("ERROR: " + role + " cannot open " + url);
+    }
   }
 
   /** Opens every entry that a History lists for this role. */

@@ -61,17 +61,18 @@ public record CasePageFactory(CaseView view) {
         .toList();
   }
 
-  /** Returns the history, newest first. */
-  List<HistoryItem> events() {
-    return latestEvents(Integer.MAX_VALUE);
-  }
-
   /** Returns at most this many entries, newest first. */
   public List<HistoryItem> latestEvents(int count) {
+    return events(0, count);
+  }
+
+  /** The same, after leaving out some of the newest. */
+  List<HistoryItem> events(int skipped, int count) {
     CaseEntryFormatter formatter = view.formatter();
     ProtectionLinks protections = ProtectionLinks.of(view);
     return view.history().stream()
         .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
+        .skip(skipped)
         .limit(count)
         .map(e -> new HistoryItem(formatter.of(e), links(e, protections)))
         .toList();

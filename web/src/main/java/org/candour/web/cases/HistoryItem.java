@@ -66,11 +66,6 @@ public record HistoryItem(FormattedEntry formatted, Links links) {
     return formatted.entry().sequence();
   }
 
-  /** Returns the entry's URL fragment on the history page. */
-  public String anchor() {
-    return "#entry-" + sequence();
-  }
-
   public boolean report() {
     return formatted.entry().metadata().basis() == EntryBasis.REPORT
         && !formatted.entry().verdict().has(EntryFlag.Kind.OUTSIDE);

@@ -328,7 +328,7 @@ class CasePageFactoryTest {
   }
 
   private static List<String> tabs(CasePageFixture scenes, Caller caller) {
-    return HistoryPage.of(scenes.view(caller)).sections().stream().map(Link::text).toList();
+    return HistoryPage.of(scenes.view(caller), 1).sections().stream().map(Link::text).toList();
   }
 
   private static String casePage(CasePageFixture scenes) {

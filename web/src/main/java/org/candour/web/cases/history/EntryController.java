@@ -11,6 +11,7 @@ import org.candour.application.common.store.ReadKind;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
 import org.candour.web.cases.HistoryItem;
+import org.candour.web.cases.HistoryPage;
 import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.PageResponses;
@@ -35,15 +36,23 @@ public class EntryController extends AbstractPageController {
    * View model of one entry of a case's history, such as the referral or a decision.
    *
    * @param withheld the reasons why some of its answers are hidden from the reader
+   * @param inHistory the URL of its line in the history
    */
-  public record EntryPage(CaseHeader head, HistoryItem entry, List<ReasonView> withheld) {
+  public record EntryPage(
+      CaseHeader head, HistoryItem entry, List<ReasonView> withheld, String inHistory) {
     /** Empty if the case has no such entry that the reader can see. */
     static Optional<EntryPage> of(CaseView view, long sequence) {
       List<ReasonView> withheld =
           view.redacted().contains(sequence) ? ReasonView.of(view.withheld()) : List.of();
       return new CasePageFactory(view)
           .event(sequence)
-          .map(entry -> new EntryPage(CaseHeader.of(view, "/history"), entry, withheld));
+          .map(
+              entry ->
+                  new EntryPage(
+                      CaseHeader.of(view, "/history"),
+                      entry,
+                      withheld,
+                      HistoryPage.url(view, sequence)));
     }
   }
 }

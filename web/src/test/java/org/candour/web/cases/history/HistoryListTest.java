@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A line of a case's history")
 class HistoryListTest {
   private static final CaseView VIEW = CasePageFixture.rapidReview().advance().view();
-  private static final HistoryPage PAGE = HistoryPage.of(VIEW);
+  private static final HistoryPage PAGE = HistoryPage.of(VIEW, 1);
   private static final HistoryItem NEWEST =
       with(PAGE.events().get(0), "sentences", List.of("The first detail.", "The second detail."));
 

@@ -19,6 +19,7 @@ public final class HistoryPageFixture {
   }
 
   public static String html(CaseView view) {
-    return TestPageRenderer.page("cases/history.vm", Page.plain("History"), HistoryPage.of(view));
+    return TestPageRenderer.page(
+        "cases/history.vm", Page.plain("History"), HistoryPage.of(view, 1));
   }
 }
