@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Context;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.Optional;
+import org.candour.application.common.store.DatabaseBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,9 @@ public abstract class RateLimitFilter implements ContainerRequestFilter, Contain
       Principal user = from.getUserPrincipal();
       if (user != null && isHeavy() && !slot.acquireHeavy(request, user)) {
         refuse(RETRY_WHEN_BUSY);
+      }
+      if (isHeavy()) {
+        DatabaseBudget.allowHeavy();
       }
     }
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 record DatabaseTimeouts(
     Duration connectionTimeout, Duration queryTimeout, Duration rowLockTimeout) {
-  /** For interactive requests: a page waits at most 15 seconds, including retries. */
+  /** For interactive requests, whose {@code DatabaseBudget} also limits the total. */
   static final DatabaseTimeouts INTERACTIVE =
       new DatabaseTimeouts(Duration.ofSeconds(3), Duration.ofSeconds(8), Duration.ofSeconds(4));
 

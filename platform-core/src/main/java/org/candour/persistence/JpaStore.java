@@ -4,11 +4,14 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.candour.application.common.store.DatabaseBudget;
+import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.Store;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.persistence.sql.Sql;
@@ -62,14 +65,31 @@ public class JpaStore implements Store {
 
   @Override
   public <T> T inTransaction(Work<T> work) {
+    if (queryTimeout.isPresent()) {
+      return DatabaseBudget.uncounted(() -> run(work));
+    }
+    if (DatabaseBudget.remainingNanos() <= 0) {
+      throw new DatabaseUnavailableException(
+          new SQLTimeoutException("The request has waited too long for the database"), true);
+    }
+    return run(work);
+  }
+
+  private <T> T run(Work<T> work) {
     EntityManager em = factory.createEntityManager();
     boolean committing = false;
     try {
-      Connection connection = begin(em);
+      // The pool tests a connection before lending it, and would discard a sound one that was cut.
+      Connection connection = DatabaseBudget.uninterrupted(() -> begin(em));
       JpaTx tx = new JpaTx(new JpaRowAccess(em), new Sql(connection), recoveryLogs);
       T result = work.in(tx);
       committing = true;
-      em.getTransaction().commit();
+      // If a commit were cut short, no one could tell the user whether their work was saved.
+      DatabaseBudget.uninterrupted(
+          () -> {
+            em.getTransaction().commit();
+            return true;
+          });
       tx.runCommitActions();
       return result;
     } catch (WriteConflictException e) {

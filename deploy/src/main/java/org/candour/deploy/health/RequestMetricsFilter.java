@@ -14,14 +14,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.logging.Logger;
+import org.candour.application.common.store.DatabaseBudget;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.IncompleteRequestException;
 import org.candour.http.RequestId;
 
 /**
- * Assigns each request an ID and records its duration. Failed and slow requests are logged, so that
- * an operator can find an ID that a user quotes. The URL is omitted because it may contain personal
- * data.
+ * Assigns each request an ID and a {@link DatabaseBudget}, and records its duration. Failed and
+ * slow requests are logged, so that an operator can find an ID that a user quotes. The URL is
+ * omitted because it may contain personal data.
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public class RequestMetricsFilter implements Filter {
@@ -54,9 +55,11 @@ public class RequestMetricsFilter implements Filter {
       Thread thread = Thread.currentThread();
       String before = thread.getName();
       thread.setName(RequestId.threadName(id));
+      DatabaseBudget budget = DatabaseBudget.forRequest();
       try {
         measure(asked, answer, chain);
       } finally {
+        budget.close();
         thread.setName(before);
         gate.leave();
       }

@@ -42,7 +42,10 @@ public interface Store {
     return TransactionRetry.of(() -> inTransaction(work), true);
   }
 
-  /** Returns a store for background work, with statement timeouts of minutes instead of seconds. */
+  /**
+   * Returns a store for background work, with statement timeouts of minutes instead of seconds and
+   * no {@link DatabaseBudget}.
+   */
   default Store withLongTimeout() {
     return this;
   }

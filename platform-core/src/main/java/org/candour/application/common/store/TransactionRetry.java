@@ -37,10 +37,13 @@ final class TransactionRetry {
                 && failed instanceof DatabaseUnavailableException unavailable
                 && !unavailable.rolledBack())
             || System.nanoTime() + wait - deadline > 0
+            || wait >= DatabaseBudget.remainingNanos()
             || Thread.currentThread().isInterrupted()) {
           throw failed;
         }
+        long begun = System.nanoTime();
         LockSupport.parkNanos(wait);
+        DatabaseBudget.waitedSince(begun);
       }
     }
   }
