@@ -113,6 +113,7 @@ final class TableGrants {
     rights.put("survey_reply", APPEND_ONLY);
     rights.put("letterhead", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("case_action", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("case_words", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("case_to_do", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("referral_draft", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("referral_draft_file", Set.of("SELECT", "INSERT", "DELETE"));

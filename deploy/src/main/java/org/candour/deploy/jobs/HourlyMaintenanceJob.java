@@ -82,6 +82,7 @@ public class HourlyMaintenanceJob extends SweepJob {
     mailService.purge(partnership, sentRetention);
     backfillService.backfillCaseProjections(partnership);
     backfillService.refreshTasks(partnership);
+    backfillService.backfillWords(partnership);
     backfillService.backfillProtections(partnership);
     return activity.nextDay(now);
   }

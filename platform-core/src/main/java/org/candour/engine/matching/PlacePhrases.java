@@ -152,6 +152,46 @@ public final class PlacePhrases {
   }
 
   /**
+   * Returns the signs by which to look for a house. An address that {@link #isSameHouse} has every
+   * phrase of at least one sign, as it was typed or {@link #withoutPostcodes}.
+   */
+  public static Set<List<List<String>>> signsOfHouse(String address) {
+    Set<List<List<String>>> signs = new LinkedHashSet<>();
+    for (List<String> phrase : numbered(address)) {
+      signs.add(List.of(phrase.subList(0, 1), phrase.subList(1, phrase.size())));
+    }
+    for (List<String> phrase : named(address)) {
+      for (int split = 1; split < phrase.size(); split++) {
+        for (List<String> name : spellings(phrase.subList(0, split))) {
+          spellings(phrase.subList(split, phrase.size()))
+              .forEach(street -> signs.add(List.of(name, street)));
+        }
+      }
+    }
+    List<List<String>> lines = fromName(address);
+    if (lines.size() > 1) {
+      signs.add(lines.subList(0, 1));
+    }
+    return signs;
+  }
+
+  /** Returns a name with each form of its last word, such as "Lane" and "Ln". */
+  private static List<List<String>> spellings(List<String> name) {
+    String last = name.get(name.size() - 1);
+    return STREET_WORDS.stream()
+        .filter(forms -> forms.contains(last))
+        .findFirst()
+        .orElse(List.of(last))
+        .stream()
+        .map(form -> Stream.concat(name.stream().limit(name.size() - 1L), Stream.of(form)).toList())
+        .toList();
+  }
+
+  public static String withoutPostcodes(String text) {
+    return POSTCODE.matcher(text).replaceAll("");
+  }
+
+  /**
    * One address may go on further than the other, as far as a county or postcode. If both have a
    * number, that decides.
    */

@@ -16,8 +16,8 @@ import org.candour.persistence.sql.Sql;
 record TableCatalogue(Map<String, List<Column>> columns) {
   /**
    * Tables left out of an export: stored idempotent responses, the progress of jobs, the board's
-   * figures for today, unsent referrals, and emails and webhooks that two installations would both
-   * send.
+   * figures for today, the filters of cases' words, unsent referrals, and emails and webhooks that
+   * two installations would both send.
    */
   private static final Set<String> NOT_EXPORTED =
       Set.of(
@@ -26,6 +26,7 @@ record TableCatalogue(Map<String, List<Column>> columns) {
           "callback",
           "job_visit",
           "board_figures",
+          "case_words",
           "referral_draft",
           "referral_draft_file");
 

@@ -112,6 +112,7 @@ public record ErasureTargets(Sql sql) {
         "kept_form",
         "delete from kept_form where partnership = ? and content is null"
             + " and (subjects is null or find_in_set(?, subjects))");
+    remove.put("case_words", "delete from case_words where partnership = ? and case_id = ?");
     return remove;
   }
 

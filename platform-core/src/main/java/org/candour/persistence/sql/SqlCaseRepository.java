@@ -3,14 +3,12 @@ package org.candour.persistence.sql;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.CaseFilter;
@@ -184,37 +182,6 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
             + " order by c.id desc",
         SqlCaseRepository::row,
         values);
-  }
-
-  @Override
-  public Set<String> containingWords(
-      PartnershipId partnership, Collection<String> cases, List<String> words) {
-    if (cases.isEmpty() || words.isEmpty()) {
-      return Set.of();
-    }
-    List<Object> values = new ArrayList<>(List.of(partnership, cases));
-    StringBuilder conditions = new StringBuilder();
-    words.forEach(word -> conditions.append(" and ").append(TextMatchSql.contains(word, values)));
-    return Set.copyOf(
-        sql.strings(
-            "select distinct subject from personal_value where partnership = ? and subject in ("
-                + Sql.placeholders(cases)
-                + ")"
-                + conditions,
-            values));
-  }
-
-  @Override
-  public Set<String> containingDay(
-      PartnershipId partnership, Collection<String> cases, LocalDate day) {
-    return cases.isEmpty()
-        ? Set.of()
-        : Set.copyOf(
-            sql.strings(
-                "select distinct subject from personal_value where partnership = ? and subject in ("
-                    + Sql.placeholders(cases)
-                    + ") and locate(?, content) > 0",
-                List.of(partnership, cases, ByteString.utf8(day.toString()))));
   }
 
   @Override

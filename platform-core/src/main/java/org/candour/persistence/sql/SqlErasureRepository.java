@@ -23,6 +23,7 @@ public record SqlErasureRepository(Sql sql) implements ErasureRepository {
           "past_item",
           "past_review",
           "minutes_text",
+          "case_words",
           "kept_form",
           "reply",
           "trial",

@@ -41,6 +41,8 @@ public final class SqlJournalRepository implements JournalRepository {
       "select subject, place, id, salt, content, erased_at from personal_value"
           + " where partnership = ? and ";
 
+  static final String VALUES_BY_KEY = VALUES.replace(" where", " force index (primary) where");
+
   private final Sql sql;
   private final Set<List<String>> begun = new HashSet<>();
 
@@ -135,11 +137,7 @@ public final class SqlJournalRepository implements JournalRepository {
 
   @Override
   public List<StoredValue> valuesAt(PartnershipId partnership, Map<String, Set<Long>> sequences) {
-    return at(
-        partnership,
-        sequences,
-        VALUES.replace(" where", " force index (primary) where"),
-        SqlJournalRepository::value);
+    return at(partnership, sequences, VALUES_BY_KEY, SqlJournalRepository::value);
   }
 
   private <T> List<T> at(
@@ -194,7 +192,7 @@ public final class SqlJournalRepository implements JournalRepository {
         ByteString.of(row.getBytes(14)));
   }
 
-  private static StoredValue value(ResultSet row) throws SQLException {
+  static StoredValue value(ResultSet row) throws SQLException {
     return new StoredValue(
         row.getString(3),
         row.getString(1),

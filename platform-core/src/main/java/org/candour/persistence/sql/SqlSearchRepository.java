@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
@@ -12,29 +11,6 @@ import org.candour.domain.tenancy.PersonId;
 
 /** The SQL implementation of {@link SearchRepository}. */
 public record SqlSearchRepository(Sql sql) implements SearchRepository {
-  /** The most bytes in a stored line of text, which has up to 200 characters. */
-  private static final int SHORT_VALUE = 850;
-
-  @Override
-  public Set<String> casesWithShortValue(PartnershipId partnership, List<List<String>> groups) {
-    if (groups.isEmpty()) {
-      return Set.of();
-    }
-    List<Object> values = new ArrayList<>(List.of(partnership.value(), SHORT_VALUE));
-    List<String> conditions = new ArrayList<>();
-    for (List<String> terms : groups) {
-      List<String> all = new ArrayList<>();
-      terms.forEach(term -> all.add(TextMatchSql.contains(term, values)));
-      conditions.add(String.join(" and ", all));
-    }
-    String anyGroup = "(" + String.join(" or ", conditions) + ")";
-    return Set.copyOf(
-        sql.strings(
-            "select distinct subject from personal_value where partnership = ? and length(content) <= ? and "
-                + anyGroup,
-            values));
-  }
-
   @Override
   public List<OwnNoteRow> notesBy(PartnershipId partnership, PersonId author) {
     return sql.query(

@@ -2,10 +2,12 @@ package org.candour.application.cases.carriers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository.Exclusion;
+import org.candour.application.common.words.Clues;
 import org.candour.application.messaging.mail.ConflictNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
@@ -94,7 +97,8 @@ public final class ConflictCarrier {
   private final MailEnqueuer mail;
   private final SpreadingConflicts conflicts;
   private final CopyRecorder copies;
-  private @Nullable List<ClosedCase> closedCases;
+  private final Map<String, ClosedCase> closedCases = new HashMap<>();
+  private @Nullable List<CaseRow> closedRows;
   private @Nullable List<CaseRow> everyRecord;
 
   public ConflictCarrier(ReferralSource in) {
@@ -343,20 +347,23 @@ public final class ConflictCarrier {
   }
 
   private Stream<Conflict> fromCases(CasePeople people) {
-    if (closedCases == null) {
+    if (closedRows == null) {
       List<String> ids = repository().casesWithExclusions(in.partnership());
-      List<CaseRow> rows = ids.isEmpty() ? List.of() : in.tx().cases().byIds(in.partnership(), ids);
-      closedCases = new ArrayList<>();
-      List<StoredCase> cases = in.data().cases().inBatches(rows);
-      for (int i = 0; i < rows.size(); i++) {
-        CaseRow row = rows.get(i);
-        CaseFile caseFile = cases.get(i).caseFile();
-        closedCases.add(
-            new ClosedCase(
-                row.id(), caseFile.journal(), ReferralMatcher.people(row.about(), caseFile)));
-      }
+      closedRows = ids.isEmpty() ? List.of() : in.tx().cases().byIds(in.partnership(), ids);
     }
-    return closedCases.stream()
+    List<CaseRow> rows = mayShareWord(wordsOf(people), closedRows);
+    List<CaseRow> unread = rows.stream().filter(row -> !closedCases.containsKey(row.id())).toList();
+    List<StoredCase> cases = in.data().cases().inBatches(unread);
+    for (int i = 0; i < unread.size(); i++) {
+      CaseRow row = unread.get(i);
+      CaseFile caseFile = cases.get(i).caseFile();
+      closedCases.put(
+          row.id(),
+          new ClosedCase(
+              row.id(), caseFile.journal(), ReferralMatcher.people(row.about(), caseFile)));
+    }
+    return rows.stream()
+        .map(row -> Objects.requireNonNull(closedCases.get(row.id())))
         .filter(closed -> closed.people().overlaps(people))
         .flatMap(
             closed -> conflicts.inCase(closed.id(), closed.journal(), closed.people()).stream())
@@ -380,13 +387,13 @@ public final class ConflictCarrier {
     if (everyRecord == null) {
       everyRecord = in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
     }
-    return sharingPartOfName(people, in.data().cases().mayMention(wordsOf(people), everyRecord));
+    return sharingPartOfName(people, everyRecord);
   }
 
   /** The same, among some cases. */
   List<CaseRow> sharingPartOfName(CasePeople people, List<CaseRow> among) {
     Set<String> words = wordsOf(people);
-    return in.data().cases().identifiersOf(among).entrySet().stream()
+    return in.data().cases().identifiersOf(mayShareWord(words, among)).entrySet().stream()
         .filter(
             each ->
                 each.getValue().names().stream()
@@ -394,6 +401,11 @@ public final class ConflictCarrier {
                     .anyMatch(words::contains))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** People can overlap only if their names share a word. */
+  private List<CaseRow> mayShareWord(Set<String> words, List<CaseRow> among) {
+    return in.data().cases().words().mayHave(Clues.toAnyWord(words), among);
   }
 
   private static Set<String> wordsOf(CasePeople people) {

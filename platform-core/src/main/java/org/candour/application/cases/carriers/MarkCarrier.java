@@ -10,12 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.common.words.Clues;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
@@ -272,9 +274,9 @@ record MarkCarrier(ReferralSource in) {
   /** Searching by date is far quicker than by name, and the two must have the same date anyway. */
   private List<CaseRow> sharingBirthday(CaseSubject person, LocalDate born, List<CaseRow> cases) {
     Set<String> found =
-        in.tx()
-            .cases()
-            .containingDay(in.partnership(), cases.stream().map(CaseRow::id).toList(), born);
+        in.data().cases().words().mayHave(Clues.toDay(born), cases).stream()
+            .map(CaseRow::id)
+            .collect(Collectors.toSet());
     return cases.stream()
         .filter(
             row ->

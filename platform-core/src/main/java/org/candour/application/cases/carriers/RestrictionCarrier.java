@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CaseLoader;
@@ -63,13 +64,13 @@ record RestrictionCarrier(ReferralSource in) {
     }
     // A link is written to both cases in turn, so each looks after itself.
     boolean linked = !CaseLinks.in(appended).isEmpty();
-    return takeFromRelated(caseId, peopleChanged || linked ? after : appended, others);
+    return takeFromRelated(caseId, after, peopleChanged || linked ? after : appended, others);
   }
 
   /** Catches up with a case, in which nothing counts as newly restricted. */
   void backfill(String caseId, Journal journal) {
     spread(caseId, journal, originals(caseId, journal), source -> false);
-    takeFromRelated(caseId, journal, ProtectedCases.whenNeeded(in, caseId));
+    takeFromRelated(caseId, journal, journal, ProtectedCases.whenNeeded(in, caseId));
   }
 
   private static Map<Source, RestrictedWords> originals(String caseId, Journal journal) {
@@ -128,11 +129,9 @@ record RestrictionCarrier(ReferralSource in) {
         : ABOUT_PEOPLE.stream().anyMatch(kind -> kind.isInstance(event));
   }
 
-  /**
-   * Few cases have a restriction or a warning, and only one that these entries repeat is loaded.
-   */
+  /** Few cases have a restriction or a warning, and only one that may be related is read. */
   private boolean takeFromRelated(
-      String caseId, List<JournalEntry> entries, ProtectedCases others) {
+      String caseId, Journal journal, List<JournalEntry> entries, ProtectedCases others) {
     if (!RestrictedWords.hasText(entries)) {
       return false;
     }
@@ -140,10 +139,20 @@ record RestrictionCarrier(ReferralSource in) {
     if (sources.isEmpty()) {
       return false;
     }
+    CaseRow row = new ConflictCarrier(in).row(caseId);
+    Set<String> mayBeRelated =
+        candidates(row, journal, sources).stream().map(CaseRow::id).collect(Collectors.toSet());
+    if (mayBeRelated.isEmpty()) {
+      return false;
+    }
     Predicate<RestrictedWords> repeated = RestrictedWords.repeatedIn(entries);
     CaseLoader cases = in.data().cases();
     boolean added = false;
-    for (var each : cases.identifiersOf(sources).entrySet()) {
+    for (var each :
+        cases
+            .identifiersOf(
+                sources.stream().filter(source -> mayBeRelated.contains(source.id())).toList())
+            .entrySet()) {
       CaseRow source = each.getKey();
       Optional<Ground> ground =
           repeated.test(each.getValue().restricted())

@@ -1,17 +1,17 @@
 package org.candour.application.cases.carriers;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.application.common.words.Clues;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.FurtherReferralEvent;
@@ -70,7 +70,7 @@ record UnsafeAddressCarrier(ReferralSource in) {
   private boolean exchange(String caseId, Journal journal, Predicate<House> isNew) {
     List<House> own = originals(caseId, journal);
     List<House> incoming = new ArrayList<>();
-    for (CaseRow row : mentioning(addressesIn(journal).typed().values().stream())) {
+    for (CaseRow row : mentioning(addressesIn(journal).typed().values())) {
       if (!row.id().equals(caseId)) {
         incoming.addAll(originals(row.id(), in.data().cases().peek(row).journal()));
         carry(own, isNew, row.id());
@@ -194,23 +194,15 @@ record UnsafeAddressCarrier(ReferralSource in) {
         .collect(Collectors.toSet());
   }
 
-  /** Narrows the search to the cases that name one of these streets, so that few are loaded. */
-  private List<CaseRow> mentioning(Stream<String> addresses) {
-    List<List<String>> streets =
-        addresses
-            .flatMap(address -> PlacePhrases.ofAddress(address).stream())
-            .map(phrase -> phrase.subList(0, 1))
-            .distinct()
-            .toList();
+  /** Narrows the search to the cases that may give one of these houses, so that few are loaded. */
+  private List<CaseRow> mentioning(Collection<String> addresses) {
+    Clues houses = Clues.toHouses(addresses);
+    if (houses.isEmpty()) {
+      return List.of();
+    }
     List<CaseRow> cases =
-        streets.isEmpty()
-            ? List.of()
-            : in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
-    List<String> ids = cases.stream().map(CaseRow::id).toList();
-    Set<String> found = new HashSet<>();
-    streets.forEach(
-        words -> found.addAll(in.tx().cases().containingWords(in.partnership(), ids, words)));
-    return cases.stream().filter(row -> found.contains(row.id())).toList();
+        in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
+    return in.data().cases().words().mayHave(houses, cases);
   }
 
   private WarnedAddresses addressesIn(Journal journal) {

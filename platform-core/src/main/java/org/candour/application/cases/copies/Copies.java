@@ -25,6 +25,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.history.HistoryRepository;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.words.StoredTextMatch;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AgendaEvent;
@@ -157,19 +158,13 @@ public final class Copies {
    * Another case keeps its own account of the person, but not in text that a report could quote.
    */
   private void addOtherCases(List<CaseRow> cases) {
-    List<String> ids = cases.stream().map(CaseRow::id).toList();
-    Set<String> naming =
-        words
-            .surnames()
-            .flatMap(
-                name ->
-                    request
-                        .tx()
-                        .cases()
-                        .containingWords(request.partnership(), ids, List.of(name))
-                        .stream())
-            .collect(Collectors.toSet());
-    for (CaseRow other : cases.stream().filter(found -> naming.contains(found.id())).toList()) {
+    List<List<String>> surnames = words.surnames().map(List::of).toList();
+    if (surnames.isEmpty()) {
+      return;
+    }
+    // Every case is read, because a name may be inside a word, such as an email address.
+    for (CaseRow other :
+        request.data().cases().words().withValue(StoredTextMatch.inAnyValue(surnames), cases)) {
       add(
           other.id(),
           new JournalCopies(

@@ -157,6 +157,7 @@ public final class CaseLoader {
     }
     List<StoredValue> values = new ArrayList<>(before.values());
     values.addAll(stored.values());
+    words().grown(caseId, JournalWriter.tag(stored.head()), before.values(), values);
     // a new entry may repeat the commitment to an earlier value
     StoredJournal journal =
         before.journal().plus(JournalReader.withPersonalValues(sealed, values), stored.head());
@@ -207,41 +208,13 @@ public final class CaseLoader {
    * transaction, and keep only what is derived from each case.
    */
   public List<StoredCase> inBatches(List<CaseRow> rows) {
-    return batched(rows, this::loadBatch);
+    return new BatchedCases<>(
+        rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadBatch);
   }
 
-  private <T> List<T> batched(List<CaseRow> rows, Function<List<CaseRow>, List<T>> loader) {
-    return new BatchedCases<>(rows, ids -> tx.journals().valueSizes(partnership, ids), loader);
-  }
-
-  /**
-   * Returns those of these cases that may have one of some normalised words, without checking
-   * access or reading a journal.
-   */
-  public List<CaseRow> mayMention(Set<String> words, List<CaseRow> rows) {
-    Map<String, Boolean> mentions = new HashMap<>();
-    List<CaseRow> missing = new ArrayList<>();
-    for (CaseRow row : rows) {
-      if (!written.contains(row.id())) {
-        identifiers
-            .words(partnership, row)
-            .ifPresentOrElse(
-                found -> mentions.put(row.id(), found.mayHaveAny(words)), () -> missing.add(row));
-      }
-    }
-    List<CaseWords> loaded = batched(missing, this::loadWords);
-    for (int i = 0; i < missing.size(); i++) {
-      identifiers.putWords(partnership, missing.get(i), loaded.get(i));
-      mentions.put(missing.get(i).id(), loaded.get(i).mayHaveAny(words));
-    }
-    return rows.stream().filter(row -> mentions.getOrDefault(row.id(), true)).toList();
-  }
-
-  private List<CaseWords> loadWords(List<CaseRow> rows) {
-    Map<String, List<StoredValue>> values = valuesOf(rows);
-    return rows.stream()
-        .map(row -> new CaseWords(values.getOrDefault(row.id(), List.of())))
-        .toList();
+  /** Returns the search of cases by their words. */
+  public CaseWords words() {
+    return new CaseWords(partnership, tx, identifiers, written);
   }
 
   /** Returns the identifiers of one case or matter, without checking access. */

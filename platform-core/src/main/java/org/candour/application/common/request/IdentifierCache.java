@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.words.WordFilter;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -21,11 +22,13 @@ final class IdentifierCache {
 
   private record Tagged(ByteString tag, List<Integer> policies, CaseIdentifiers identifiers) {}
 
-  private record TaggedWords(ByteString tag, CaseWords words) {}
+  private record TaggedWords(ByteString tag, List<WordFilter> words) {}
 
   private final BoundedCache<TaggedWords> words =
       new BoundedCache<>(
-          expiring(), MAX_WORD_BYTES, tagged -> BYTES_PER_CASE + tagged.words().bytes());
+          expiring(),
+          MAX_WORD_BYTES,
+          tagged -> BYTES_PER_CASE + tagged.words().stream().mapToLong(WordFilter::bytes).sum());
 
   private final BoundedCache<Tagged> cases =
       new BoundedCache<>(
@@ -62,14 +65,14 @@ final class IdentifierCache {
     cases.put(new JournalKey(partnership, id), new Tagged(tag, policies, identifiers));
   }
 
-  Optional<CaseWords> words(PartnershipId partnership, CaseRow row) {
+  Optional<List<WordFilter>> words(PartnershipId partnership, CaseRow row) {
     return words
         .get(new JournalKey(partnership, row.id()))
         .filter(tagged -> tagged.tag().equals(row.tag()))
         .map(TaggedWords::words);
   }
 
-  void putWords(PartnershipId partnership, CaseRow row, CaseWords found) {
+  void putWords(PartnershipId partnership, CaseRow row, List<WordFilter> found) {
     words.put(new JournalKey(partnership, row.id()), new TaggedWords(row.tag(), found));
   }
 

@@ -2,13 +2,11 @@ package org.candour.application.common.search;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalFormat;
 import org.candour.application.common.referral.UnacceptedReferral;
 import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.referral.ReferralFile;
-import org.candour.domain.criteria.Value;
+import org.candour.application.common.words.AnswerTexts;
 import org.candour.domain.journal.JournalEntry;
 
 /** Extracts the text of answers, in the units that a search matches against. */
@@ -17,7 +15,7 @@ public final class SearchableText {
 
   /** Whether any answer of the entry matches. */
   public static boolean matches(JournalEntry entry, Predicate<String> matcher) {
-    return entry.event().answers().values().stream().flatMap(SearchableText::of).anyMatch(matcher);
+    return entry.event().answers().values().stream().flatMap(AnswerTexts::of).anyMatch(matcher);
   }
 
   /** Whether any answer, the name of a file or the reason for declining matches. */
@@ -35,23 +33,7 @@ public final class SearchableText {
     return values.stream()
         .flatMap(value -> value.content().stream())
         .map(content -> JournalFormat.readValue(content.array()))
-        .flatMap(SearchableText::of)
+        .flatMap(AnswerTexts::of)
         .anyMatch(matcher);
-  }
-
-  /** One text for an answer, or one for each row of a table: a name may span two columns. */
-  private static Stream<String> of(Value value) {
-    Value content = value.open();
-    if (content instanceof Value.Rows table) {
-      return table.rows().stream()
-          .map(
-              row ->
-                  row.values().stream()
-                      .flatMap(SearchableText::of)
-                      .collect(Collectors.joining("; ")));
-    }
-    return content instanceof Value.Text || content instanceof Value.Moment
-        ? Stream.of(content.displayText())
-        : Stream.empty();
   }
 }

@@ -1,11 +1,9 @@
 package org.candour.application.common.store;
 
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -72,16 +70,6 @@ public interface CaseRepository {
 
   /** Returns every case that the caller has access to, newest first, for searching. */
   List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope scope);
-
-  /**
-   * Returns those of the given cases that have a text containing all the words, ignoring accents. A
-   * match may be in the storage format rather than in an answer, so the caller must verify it.
-   */
-  Set<String> containingWords(
-      PartnershipId partnership, Collection<String> cases, List<String> words);
-
-  /** Returns those of these cases in which a personal value gives this date. */
-  Set<String> containingDay(PartnershipId partnership, Collection<String> cases, LocalDate day);
 
   /**
    * Locks the case against other writers until the transaction ends. Returns false if it has

@@ -1,6 +1,7 @@
 package org.candour.application.common.store;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.candour.proof.ByteString;
 
@@ -19,5 +20,14 @@ public record StoredValue(
       String id, String subject, long sequence, ByteString salt, ByteString content) {
     return new StoredValue(
         id, subject, sequence, Optional.of(salt), Optional.of(content), Optional.empty());
+  }
+
+  /** Returns the size of their content. */
+  public static long bytesIn(List<StoredValue> values) {
+    long bytes = 0;
+    for (StoredValue value : values) {
+      bytes += value.content().map(ByteString::length).orElse(0);
+    }
+    return bytes;
   }
 }

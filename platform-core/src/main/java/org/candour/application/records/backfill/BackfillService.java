@@ -14,6 +14,12 @@ public record BackfillService(QueryRunner queries) {
     return backfill.backfillAccess(partnership) + backfill.backfillProgress(partnership);
   }
 
+  /** Stores the filters by which searches pass over cases, and returns how many cases it read. */
+  public int backfillWords(PartnershipId partnership) {
+    return new WordsBackfill(queries.store().withLongTimeout(), queries.cache(), queries.clock())
+        .run(partnership);
+  }
+
   /** Records the protections that stored cases lack, and returns how many cases it read. */
   public int backfillProtections(PartnershipId partnership) {
     backfill().backfillListings(partnership); // marks the cases that have a protection to share

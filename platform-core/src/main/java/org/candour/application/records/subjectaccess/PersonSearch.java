@@ -20,6 +20,7 @@ import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
 import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.StoredValue;
 import org.candour.application.common.store.notes.FormDraftRepository;
 import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.application.records.subjectaccess.SubjectAccessResults.Excerpt;
@@ -34,15 +35,15 @@ import org.candour.engine.text.NameComparator;
 /**
  * Searches every case, meeting and person's record that the user can read for one person.
  *
- * <p>Unlike the ordinary search it compares all text in the service, without a first selection by
- * the database. It reads a few cases at a time to bound memory.
+ * <p>Unlike the ordinary search it rules out no case by its words, because a person may be named in
+ * ways that a filter of words would miss. It reads a few cases at a time to bound memory.
  */
 record PersonSearch(
     BusinessUnitReader reader,
     Requester requester,
     AttachmentSearch files,
     AttachmentSearch.Matches inFiles) {
-  private static final int BATCH = 20;
+  private static final int BATCH = 50;
   private static final int MAX_EXCERPTS = 10;
   private static final String STAGE = "search";
 
@@ -98,12 +99,11 @@ record PersonSearch(
     List<CaseRow> cases = reader.read(request -> new SearchCandidates(request).accessibleRecords());
     List<Result> results = new ArrayList<>();
     for (List<CaseRow> batch : Batches.of(cases, BATCH)) {
+      List<CaseRow> others = batch.stream().filter(isCandidate.negate()).toList();
+      List<CaseRow> withText =
+          reader.read(request -> request.data().cases().words().withValue(this::matches, others));
       List<CaseRow> candidates =
-          reader.read(
-              request ->
-                  batch.stream()
-                      .filter(row -> isCandidate.test(row) || storedTextMatches(request, row))
-                      .toList());
+          batch.stream().filter(row -> !others.contains(row) || withText.contains(row)).toList();
       for (CaseRow row : candidates) {
         List<MeetingContent> minutes = minutesByCase.getOrDefault(row.id(), List.of());
         reader.read(request -> search(request, row, minutes)).ifPresent(results::add);
@@ -112,9 +112,8 @@ record PersonSearch(
     return results;
   }
 
-  private boolean storedTextMatches(RequestContext request, CaseRow row) {
-    return SearchableText.mayMatch(
-        request.tx().journals().values(request.partnership(), row.id()), requester::isSingledOutIn);
+  private boolean matches(StoredValue value) {
+    return SearchableText.mayMatch(List.of(value), requester::isSingledOutIn);
   }
 
   private Optional<Result> search(

@@ -65,9 +65,13 @@ public record SearchCandidates(RequestContext request) {
   /** The user's view of a case; empty without access, or while a declaration is outstanding. */
   public Optional<CaseView> view(CaseRow row) {
     // The row may come from an earlier transaction, and its tag selects the cached journal.
+    return request.caseById(row.id()).flatMap(this::viewOfCurrent);
+  }
+
+  /** The same, for a row that was read in this transaction. */
+  public Optional<CaseView> viewOfCurrent(CaseRow row) {
     return request
-        .caseById(row.id())
-        .flatMap(request::open)
+        .open(row)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened))
         .filter(view -> view.toDeclare().isEmpty());
   }

@@ -1,7 +1,6 @@
 package org.candour.application.work.search;
 
 import java.util.List;
-import java.util.Set;
 import org.candour.application.common.store.AccessScope;
 import org.candour.application.common.store.minutes.MinutesTextRow;
 import org.candour.application.common.store.notes.OwnNoteRow;
@@ -21,10 +20,4 @@ public interface SearchRepository {
 
   /** The agencies that have a draft return on a case that the user can open. */
   List<String> agenciesWithDrafts(PartnershipId partnership, AccessScope scope);
-
-  /**
-   * The cases with a short personal value, such as a name, that contains all the terms of any one
-   * group. Case, accents and apostrophes are ignored. Terms hold only letters, digits and hyphens.
-   */
-  Set<String> casesWithShortValue(PartnershipId partnership, List<List<String>> groups);
 }

@@ -23,6 +23,7 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.lists.ListRows;
 import org.candour.application.common.referral.UnacceptedReferral;
+import org.candour.application.common.request.CaseWords;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.search.SearchableText;
@@ -33,12 +34,16 @@ import org.candour.application.common.store.MeetingRow;
 import org.candour.application.common.store.PageOfCases;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.referral.PublicReferralRow;
+import org.candour.application.common.words.Clues;
+import org.candour.application.common.words.StoredTextMatch;
 import org.candour.application.meetings.minutes.MinutesPart;
 import org.candour.application.work.search.MeetingContent;
 import org.candour.application.work.search.NotSearched;
 import org.candour.application.work.search.SearchCandidates;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.search.SearchResults.MeetingMatch;
+import org.candour.application.work.worklist.CaseConfirmer.Match;
+import org.candour.application.work.worklist.CaseConfirmer.Way;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Meaning;
 import org.candour.domain.criteria.SearchNormaliser;
@@ -53,21 +58,15 @@ import org.candour.engine.protections.WarnedAddresses;
  * minutes and files.
  *
  * <p>A case counts only if it matches in the user's own view of it, so neither results nor totals
- * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
- * The same transaction writes each match to the case's access log.
+ * reveal anything hidden.
  */
 record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser user) {
-  /** How many views are built in one transaction. */
-  private static final int VIEW_BATCH = 50;
-
-  /** How many cases one SQL statement filters. */
+  /** How many cases one transaction selects by their words. */
   private static final int FILTER_BATCH = 1_000;
 
   private static final int MIN_WORD_LENGTH = 2;
   private static final Set<String> FILLER_WORDS = Set.of("case", "the", "no", "number", "re");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}");
-
-  private record Match(CaseRow row, ListRows.Found found) {}
 
   private record Matches(
       List<Match> cases,
@@ -127,7 +126,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     matches.addAll(
         byFamily(
             without(cases, matches),
-            family.stream().flatMap(RelativeSearch::cluesTo).toList(),
+            RelativeSearch.forPeople(family),
             other -> family.stream().anyMatch(other::resembles),
             Long.MAX_VALUE));
     return read(request -> rows(request, matches));
@@ -140,23 +139,22 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
 
   /** The cases in which any member of the family matches. */
   private List<Match> byFamily(
-      List<CaseRow> cases, List<String> clues, Predicate<CaseSubject> isMeant, long limit) {
+      List<CaseRow> cases, RelativeSearch search, Predicate<CaseSubject> isMeant, long limit) {
     if (cases.isEmpty() || limit <= 0) {
       return List.of();
     }
-    Set<String> candidates =
-        queries
-            .read(user, request -> new RelativeSearch(request).candidates(clues))
-            .orElse(Set.of());
+    return confirm(cases, List.of(inFamily(cases, search, isMeant)), limit);
+  }
+
+  private Way inFamily(List<CaseRow> cases, RelativeSearch search, Predicate<CaseSubject> isMeant) {
+    Set<String> candidates = withStored(cases, search.clues(), search.match());
     Set<String> asSubject =
         cases.stream()
             .filter(row -> row.about().everyone().stream().anyMatch(isMeant))
             .map(CaseRow::id)
             .collect(Collectors.toSet());
-    return confirm(
-        cases.stream()
-            .filter(row -> candidates.contains(row.id()) || asSubject.contains(row.id()))
-            .toList(),
+    return new Way(
+        row -> candidates.contains(row.id()) || asSubject.contains(row.id()),
         view ->
             Stream.concat(
                         view.family().members().stream()
@@ -168,8 +166,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
                     .map(FamilyMember::identity)
                     .anyMatch(isMeant)
                 ? Optional.of(ListRows.Found.byRelative())
-                : Optional.empty(),
-        limit);
+                : Optional.empty());
   }
 
   private List<CaseRow> accessibleCases() {
@@ -210,7 +207,8 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     Predicate<CaseSubject> isMeant = isBorn.and(subject -> subject.matchesName(words));
     List<Match> exact = new ArrayList<>(bySubject(cases, isMeant, limit));
     List<String> stored = BirthDateQuery.date(day).map(LocalDate::toString).stream().toList();
-    exact.addAll(byFamily(without(cases, exact), stored, isMeant, limit - exact.size()));
+    exact.addAll(
+        byFamily(without(cases, exact), RelativeSearch.of(stored), isMeant, limit - exact.size()));
     BirthDateQuery.date(day)
         .ifPresent(
             date ->
@@ -229,16 +227,8 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     Predicate<CaseSubject> isNamed = subject -> subject.matchesName(words);
     List<CaseRow> named =
         cases.stream().filter(row -> row.about().everyone().stream().anyMatch(isNamed)).toList();
-    Set<String> candidates = new HashSet<>();
-    for (List<CaseRow> batch : Batches.of(named, FILTER_BATCH)) {
-      List<String> ids = batch.stream().map(CaseRow::id).toList();
-      candidates.addAll(
-          read(
-              request ->
-                  List.copyOf(request.tx().cases().containingDay(user.partnership(), ids, born))));
-    }
     return confirm(
-        named.stream().filter(row -> candidates.contains(row.id())).toList(),
+        read(request -> request.data().cases().words().mayHave(Clues.toDay(born), named)),
         view ->
             view.history().stream()
                 .filter(entry -> hasSubject(view, isNamed) && givesBirth(view, entry, born))
@@ -267,12 +257,6 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     }
     List<Match> matches =
         new ArrayList<>(bySubject(cases, subject -> subject.matchesName(words), limit));
-    matches.addAll(
-        byFamily(
-            without(cases, matches),
-            List.of(String.join(" ", words), typed),
-            person -> person.matchesName(words),
-            limit - matches.size()));
     List<CaseRow> others = without(cases, matches);
     Predicate<String> matcher =
         text ->
@@ -286,8 +270,12 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
                 words,
                 queries.read(user, request -> request.caller().inBusinessUnit()).orElse(false));
     MeetingMatches meetings = inMeetings(matcher, inFiles);
-    matches.addAll(
-        byText(others, typed, matcher, inFiles, meetings.byCase(), limit - matches.size()));
+    RelativeSearch relatives = RelativeSearch.of(List.of(String.join(" ", words), typed));
+    List<Way> ways =
+        List.of(
+            inFamily(others, relatives, person -> person.matchesName(words)),
+            inText(others, typed, matcher, inFiles, meetings.byCase()));
+    matches.addAll(confirm(others, ways, limit - matches.size()));
     return new Matches(
         matches.isEmpty()
             ? bySubject(cases, subject -> subject.matchesNameFuzzily(words), limit)
@@ -372,13 +360,12 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     return CaseSubject.of(view.assessment().facts()).everyone().stream().anyMatch(isMeant);
   }
 
-  private List<Match> byText(
+  private Way inText(
       List<CaseRow> cases,
       String typed,
       Predicate<String> matcher,
       AttachmentSearch.Matches inFiles,
-      Map<String, ListRows.Found> inMinutes,
-      long limit) {
+      Map<String, ListRows.Found> inMinutes) {
     Set<String> inNotes =
         queries
             .read(user, request -> new SearchCandidates(request).casesWithOwnNote(matcher))
@@ -387,16 +374,15 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     candidates.addAll(inNotes);
     candidates.addAll(inFiles.subjects());
     candidates.addAll(inMinutes.keySet());
-    return confirm(
-        cases.stream().filter(row -> candidates.contains(row.id())).toList(),
+    return new Way(
+        row -> candidates.contains(row.id()),
         view ->
             newestEntry(view, matcher, inFiles.entriesIn(view.history()))
                 .or(() -> Optional.ofNullable(inMinutes.get(view.id())))
                 .or(
                     () ->
                         Optional.of(ListRows.Found.inOwnNote())
-                            .filter(note -> inNotes.contains(view.id()))),
-        limit);
+                            .filter(note -> inNotes.contains(view.id()))));
   }
 
   private static Optional<ListRows.Found> newestEntry(
@@ -409,8 +395,8 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
         .map(entry -> ListRows.Found.in(entry.sequence(), view.formatter().title(entry)));
   }
 
-  /** The ids of the cases in which the database finds all the words in one stored value. */
-  private List<String> storedTextMatches(List<CaseRow> cases, String typed) {
+  /** The ids of the cases that have all the words in one stored value. */
+  private Set<String> storedTextMatches(List<CaseRow> cases, String typed) {
     List<String> words =
         Arrays.stream(typed.split("[^\\p{L}\\p{M}\\p{N}]+"))
             .filter(
@@ -418,14 +404,23 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
                     word.length() >= MIN_WORD_LENGTH
                         && !FILLER_WORDS.contains(SearchNormaliser.of(word)))
             .toList();
-    List<String> matching = new ArrayList<>();
+    return words.isEmpty()
+        ? Set.of()
+        : withStored(
+            cases,
+            Clues.toText(significantWords(typed)),
+            StoredTextMatch.inAnyValue(List.of(words)));
+  }
+
+  /** The ids of the cases that have a matching value. Only those with the clues are read. */
+  private Set<String> withStored(List<CaseRow> cases, Clues clues, StoredTextMatch match) {
+    Set<String> matching = new HashSet<>();
     for (List<CaseRow> batch : Batches.of(cases, FILTER_BATCH)) {
-      List<String> ids = batch.stream().map(CaseRow::id).toList();
-      matching.addAll(
-          read(
-              request ->
-                  List.copyOf(
-                      request.tx().cases().containingWords(user.partnership(), ids, words))));
+      read(request -> {
+            CaseWords words = request.data().cases().words();
+            return words.withValue(match, words.mayHave(clues, batch));
+          })
+          .forEach(row -> matching.add(row.id()));
     }
     return matching;
   }
@@ -467,29 +462,11 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
   /** The first {@code limit} candidates that match in the user's view. */
   private List<Match> confirm(
       List<CaseRow> candidates, Function<CaseView, Optional<ListRows.Found>> finder, long limit) {
-    List<Match> matches = new ArrayList<>();
-    for (List<CaseRow> batch : Batches.of(candidates, VIEW_BATCH)) {
-      long wanted = limit - matches.size();
-      if (wanted > 0) {
-        matches.addAll(
-            read(
-                request ->
-                    batch.stream()
-                        .flatMap(row -> confirm(request, row, finder).stream())
-                        .limit(wanted)
-                        .toList()));
-      }
-    }
-    return matches;
+    return confirm(candidates, List.of(new Way(row -> true, finder)), limit);
   }
 
-  private static Optional<Match> confirm(
-      RequestContext request, CaseRow row, Function<CaseView, Optional<ListRows.Found>> finder) {
-    Optional<ListRows.Found> found = new SearchCandidates(request).view(row).flatMap(finder);
-    if (found.isPresent()) {
-      request.logAccess(ReadKind.SEARCH, row.id());
-    }
-    return found.map(where -> new Match(row, where));
+  private List<Match> confirm(List<CaseRow> cases, List<Way> ways, long limit) {
+    return new CaseConfirmer(queries, user).confirm(cases, ways, limit);
   }
 
   private <T> List<T> read(Function<RequestContext, List<T>> query) {
