@@ -43,16 +43,23 @@ public record RestrictableReturn(PanelFixture at, Framework framework, String re
   }
 
   public RestrictableReturn send(String note, String event) {
+    return send(note, List.of(event));
+  }
+
+  public RestrictableReturn send(String note, List<String> chronology) {
     Value events =
         new Value.Rows(
-            List.of(
-                Map.of(
-                    Chronology.DAY,
-                    new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5))),
-                    Chronology.EVENT,
-                    new Value.Text(event),
-                    Chronology.KEY_EVENT,
-                    new Value.YesNo(true))));
+            chronology.stream()
+                .map(
+                    event ->
+                        Map.<String, Value>of(
+                            Chronology.DAY,
+                            new Value.Moment(new OnDate(LocalDate.of(2026, 1, 5))),
+                            Chronology.EVENT,
+                            new Value.Text(event),
+                            Chronology.KEY_EVENT,
+                            new Value.YesNo(true)))
+                .toList());
     at.onCase("manager", reference, Commands.nameAgencies("council"));
     done(
         casework()

@@ -259,10 +259,10 @@ public record CaseCommandHandler(CommandContext context) {
       return;
     }
     Meanings meanings = context.data().history().meanings();
-    WarnedAddresses was = new WarnedAddresses(before, meanings);
+    WarnedAddresses was = WarnedAddresses.in(before, meanings);
     if (was.hides(member.get(), Long.MAX_VALUE)
         && !was.of(member.get()).hidesAddress()
-        && new WarnedAddresses(Journal.of(after.entries()), meanings)
+        && WarnedAddresses.in(Journal.of(after.entries()), meanings)
             .hides(member.get(), Long.MAX_VALUE)) {
       throw RollbackException.refused(
           Reason.input(

@@ -47,7 +47,7 @@ record MergedReferral(CaseFile caseFile, Facts facts, CaseReferral referral) {
   /** Returns the events that take it back. Warnings, and whatever has been changed since, stay. */
   List<JournalEvent> undoing() {
     List<KnownEntry> entries = entries();
-    var warnings = new WarnedAddresses(caseFile.journal(), caseFile.frameworks().meanings());
+    var warnings = WarnedAddresses.in(caseFile.journal(), caseFile.frameworks().meanings());
     List<JournalEvent> events = new ArrayList<>();
     for (KnownEntry entry : entries) {
       if (entry.isActive() && isWithdrawn(entry.event(), warnings)) {

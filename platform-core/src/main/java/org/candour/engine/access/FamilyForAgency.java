@@ -129,7 +129,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
 
   private Predicate<String> unsafeAddresses() {
     WarnedAddresses warned =
-        new WarnedAddresses(caseFile.journal(), caseFile.frameworks().meanings());
+        WarnedAddresses.in(caseFile.journal(), caseFile.frameworks().meanings());
     long asAt = reader.familyGivenUntil().orElse(Long.MAX_VALUE);
     return member -> warned.hides(member, asAt);
   }

@@ -1,11 +1,10 @@
 package org.candour.engine.matching;
 
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A text as it looks: without invisible characters, with one space for any gap, and with plain
@@ -26,10 +25,14 @@ public final class ApparentText {
    */
   private static final Pattern ESCAPE = Pattern.compile("\\\\[\\p{Punct}&&[^|]]");
 
+  private static final List<String> ASCII =
+      IntStream.range(0, 128).mapToObj(Character::toString).toList();
+
   private final StringBuilder text = new StringBuilder();
-  private final List<Integer> origins = new ArrayList<>();
+  private final int[] origins;
 
   public ApparentText(String stored) {
+    IntStream.Builder positions = IntStream.builder();
     BitSet insideWord = new BitSet();
     SPACED_OUT.matcher(stored).results().forEach(word -> insideWord.set(word.start(), word.end()));
     for (int at = 0; at < stored.length(); at = stored.offsetByCodePoints(at, 1)) {
@@ -37,10 +40,12 @@ public final class ApparentText {
       boolean afterSpace = text.isEmpty() || text.charAt(text.length() - 1) == ' ';
       if (!seen.equals(" ") || !(afterSpace || insideWord.get(at))) {
         text.append(seen);
-        origins.addAll(Collections.nCopies(seen.length(), at));
+        for (int count = 0; count < seen.length(); count++) {
+          positions.add(at);
+        }
       }
     }
-    origins.add(stored.length());
+    origins = positions.add(stored.length()).build().toArray();
   }
 
   private static String seen(String stored, int at) {
@@ -51,8 +56,8 @@ public final class ApparentText {
     if (character == '\\' && ESCAPE.matcher(stored).region(at, stored.length()).lookingAt()) {
       return "";
     }
-    if (character < 128) {
-      return Character.toString(character);
+    if (character < ASCII.size()) {
+      return ASCII.get(character);
     }
     int lookalike = LOOKALIKES.indexOf(character);
     if (lookalike >= 0 && (isLatin(stored, at - 1) || isLatin(stored, at + 1))) {
@@ -79,6 +84,6 @@ public final class ApparentText {
 
   /** Returns where a position in this text is in the stored one. */
   public int origin(int position) {
-    return origins.get(position);
+    return origins[position];
   }
 }

@@ -47,6 +47,7 @@ public final class PlacePhrases {
                   + " and sixth form education virtual home boarding summer sunday")
               .split(" "));
 
+  private static final Pattern NUMBERED = Pattern.compile("\\d.*");
   private static final Pattern DISTINCTIVE = Pattern.compile("\\p{L}{4,}");
 
   /** The ending of "station", "junction" and "mission". */
@@ -61,7 +62,9 @@ public final class PlacePhrases {
     for (String line : lines) {
       List<String> all = words(line);
       List<String> name =
-          all.stream().dropWhile(word -> UNITS.contains(word) || word.matches("\\d.*")).toList();
+          all.stream()
+              .dropWhile(word -> UNITS.contains(word) || NUMBERED.matcher(word).matches())
+              .toList();
       Set<List<String>> streets = streets(name);
       phrases.addAll(streets);
       if (streets.isEmpty() && !name.isEmpty() && name.size() < all.size()) {
@@ -72,7 +75,7 @@ public final class PlacePhrases {
       // a house with a name
       Optional.of(words(lines[0]))
           .filter(line -> !line.isEmpty() && !UNITS.contains(line.get(0)))
-          .filter(line -> !line.get(0).matches("\\d.*"))
+          .filter(line -> !NUMBERED.matcher(line.get(0)).matches())
           .ifPresent(phrases::add);
     }
     return phrases;
@@ -137,18 +140,9 @@ public final class PlacePhrases {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Whether two addresses have the same street and the same number or house name, or else the same
-   * house name and town. A postcode is shared with neighbours, but addresses in different postcode
-   * districts never match.
-   */
+  /** Applies {@link House#isSameAs} to one pair. To compare many, use {@link AddressMatcher}. */
   public static boolean isSameHouse(String address, String other) {
-    Set<String> here = districts(address);
-    Set<String> there = districts(other);
-    return (here.isEmpty() || there.isEmpty() || !Collections.disjoint(here, there))
-        && !(Collections.disjoint(numbered(address), numbered(other))
-            && Collections.disjoint(named(address), named(other))
-            && !isSameNameAndPlace(address, other));
+    return House.at(address).isSameAs(House.at(other));
   }
 
   /**
@@ -191,17 +185,44 @@ public final class PlacePhrases {
     return POSTCODE.matcher(text).replaceAll("");
   }
 
-  /**
-   * One address may go on further than the other, as far as a county or postcode. If both have a
-   * number, that decides.
-   */
-  private static boolean isSameNameAndPlace(String address, String other) {
-    List<List<String>> first = fromName(address);
-    List<List<String>> second = fromName(other);
-    int lines = Math.min(first.size(), second.size());
-    return lines > 1
-        && (numbered(address).isEmpty() || numbered(other).isEmpty())
-        && first.subList(0, lines).equals(second.subList(0, lines));
+  /** An address as it names one house. It is parsed once, to be compared with many others. */
+  record House(
+      Set<String> districts,
+      Set<List<String>> numbered,
+      Set<List<String>> named,
+      List<List<String>> fromName) {
+    static House at(String address) {
+      return new House(
+          PlacePhrases.districts(address),
+          PlacePhrases.numbered(address),
+          PlacePhrases.named(address),
+          PlacePhrases.fromName(address));
+    }
+
+    /**
+     * Whether two addresses have the same street and the same number or house name, or else the
+     * same house name and town. A postcode is shared with neighbours, but addresses in different
+     * postcode districts never match.
+     */
+    boolean isSameAs(House other) {
+      return (districts.isEmpty()
+              || other.districts.isEmpty()
+              || !Collections.disjoint(districts, other.districts))
+          && !(Collections.disjoint(numbered, other.numbered)
+              && Collections.disjoint(named, other.named)
+              && !hasSameNameAndPlace(other));
+    }
+
+    /**
+     * One address may go on further than the other, as far as a county or postcode. If both have a
+     * number, that decides.
+     */
+    private boolean hasSameNameAndPlace(House other) {
+      int lines = Math.min(fromName.size(), other.fromName.size());
+      return lines > 1
+          && (numbered.isEmpty() || other.numbered.isEmpty())
+          && fromName.subList(0, lines).equals(other.fromName.subList(0, lines));
+    }
   }
 
   /**
@@ -214,7 +235,9 @@ public final class PlacePhrases {
     for (String line : rest.split("[,\\n]", -1)) {
       List<String> name =
           words(line).stream()
-              .dropWhile(word -> lines.isEmpty() && (UNITS.contains(word) || word.matches("\\d.*")))
+              .dropWhile(
+                  word ->
+                      lines.isEmpty() && (UNITS.contains(word) || NUMBERED.matcher(word).matches()))
               .toList();
       if (!name.isEmpty()) {
         lines.add(name);
@@ -255,7 +278,7 @@ public final class PlacePhrases {
     for (String line : POSTCODE.matcher(address).replaceAll("").split("[,\\n]", -1)) {
       List<String> rest =
           words(line).stream()
-              .dropWhile(word -> UNITS.contains(word) || word.matches("\\d.*"))
+              .dropWhile(word -> UNITS.contains(word) || NUMBERED.matcher(word).matches())
               .toList();
       while (!rest.isEmpty()) {
         Optional<List<String>> street = streets(rest).stream().findFirst();
@@ -266,7 +289,7 @@ public final class PlacePhrases {
         name = UNITS.contains(words(line).get(0)) && street.isEmpty() ? name : street.orElse(rest);
         rest = rest.subList(street.orElse(rest).size(), rest.size());
       }
-      if (line.strip().matches("\\d.*")) {
+      if (NUMBERED.matcher(line.strip()).matches()) {
         break; // what follows a numbered street is its neighbourhood
       }
     }
@@ -296,24 +319,33 @@ public final class PlacePhrases {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Whether two addresses may be one place: one begins the other, or they share a postcode or a
-   * numbered street.
-   */
+  /** Applies {@link Place#mayBeSameAs} to one pair. */
   public static boolean mayBeSame(String address, String other) {
-    String first = SearchNormaliser.of(address);
-    String second = SearchNormaliser.of(other);
-    return !first.isEmpty()
-        && !second.isEmpty()
-        && (first.startsWith(second)
-            || second.startsWith(first)
-            || namesHouse(address, other)
-            || namesHouse(other, address));
+    return Place.at(address).mayBeSameAs(Place.at(other));
   }
 
-  private static boolean namesHouse(String text, String address) {
-    WordIndex index = new WordIndex(text);
-    return ofOneHouse(address).stream().anyMatch(phrase -> !index.findPhrase(phrase).isEmpty());
+  /** An address as it may name a place. It is parsed once, to be compared with many others. */
+  record Place(String normalised, WordIndex words, PhraseSet house) {
+    static Place at(String address) {
+      return new Place(
+          SearchNormaliser.of(address),
+          new WordIndex(address),
+          new PhraseSet(ofOneHouse(address).stream().map(each -> String.join(" ", each)).toList()));
+    }
+
+    /**
+     * Whether two addresses may be one place: one begins the other, or they share a postcode or a
+     * numbered street.
+     */
+    boolean mayBeSameAs(Place other) {
+      return !normalised.isEmpty()
+          && !other.normalised.isEmpty()
+          && (names(other) || other.names(this));
+    }
+
+    private boolean names(Place other) {
+      return normalised.startsWith(other.normalised) || !other.house.foundIn(words).isEmpty();
+    }
   }
 
   private static boolean isIn(List<String> phrase, String line) {

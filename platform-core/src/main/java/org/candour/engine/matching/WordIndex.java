@@ -34,10 +34,17 @@ public final class WordIndex {
 
   private final List<Word> words = new ArrayList<>();
 
-  private final Map<String, List<Integer>> occurrences = new HashMap<>();
+  /**
+   * The positions of the words.
+   *
+   * @param continuations by a word and the next word's first letter, so that "Ali Khan" is not
+   *     tried at every "a"
+   */
+  private record Positions(
+      Map<String, List<Integer>> occurrences, Map<String, List<Integer>> continuations) {}
 
-  /** By a word and the next word's first letter, so that "Ali Khan" is not tried at every "a". */
-  private final Map<String, List<Integer>> continuations = new HashMap<>();
+  /** Made on first use, because a {@link PhraseSet} rules out most texts without it. */
+  private volatile @Nullable Positions positions;
 
   private int longestWord;
   private final String source;
@@ -52,7 +59,6 @@ public final class WordIndex {
       if (isWordCharacter(character)) {
         int end = endOfWord(text, position);
         String plain = normalise(text.substring(position, end));
-        occurrences.computeIfAbsent(plain, word -> new ArrayList<>()).add(words.size());
         words.add(new Word(plain, position, end, attached));
         longestWord = Math.max(longestWord, plain.length());
         position = end;
@@ -65,10 +71,23 @@ public final class WordIndex {
         position += Character.charCount(character);
       }
     }
-    indexContinuations();
   }
 
-  private void indexContinuations() {
+  private Positions positions() {
+    Positions known = positions;
+    if (known == null) {
+      known = indexWords();
+      positions = known;
+    }
+    return known;
+  }
+
+  private Positions indexWords() {
+    Map<String, List<Integer>> occurrences = new HashMap<>();
+    Map<String, List<Integer>> continuations = new HashMap<>();
+    for (int index = 0; index < words.size(); index++) {
+      occurrences.computeIfAbsent(wordAt(index), word -> new ArrayList<>()).add(index);
+    }
     char following = ' ';
     for (int index = words.size() - 1; index >= 0; index--) {
       String plain = words.get(index).plain();
@@ -77,6 +96,7 @@ public final class WordIndex {
         following = plain.charAt(0);
       }
     }
+    return new Positions(occurrences, continuations);
   }
 
   int wordCount() {
@@ -125,9 +145,12 @@ public final class WordIndex {
   }
 
   private static String normalise(String word) {
-    return word.chars().allMatch(character -> character < 128)
-        ? word.toLowerCase(Locale.ROOT)
-        : SearchNormaliser.of(word).replace(" ", "");
+    for (int at = 0; at < word.length(); at++) {
+      if (word.charAt(at) >= 128) {
+        return SearchNormaliser.of(word).replace(" ", "");
+      }
+    }
+    return word.toLowerCase(Locale.ROOT);
   }
 
   /** Returns the normalised words, joined by a space wherever the text separates them. */
@@ -164,12 +187,13 @@ public final class WordIndex {
 
   private List<Span> find(String key, boolean acrossSpaces) {
     List<Span> spans = new ArrayList<>();
+    Positions known = positions();
     String plural = key + "s";
     for (int length = 1; length <= Math.min(plural.length(), longestWord); length++) {
       List<Integer> candidates =
           length < key.length()
-              ? continuations.getOrDefault(key.substring(0, length + 1), List.of())
-              : occurrences.getOrDefault(plural.substring(0, length), List.of());
+              ? known.continuations().getOrDefault(key.substring(0, length + 1), List.of())
+              : known.occurrences().getOrDefault(plural.substring(0, length), List.of());
       for (int first : candidates) {
         int last = lastWordOfMatch(key, first, acrossSpaces);
         if (last >= 0 && !isNegation(last + 1)) {

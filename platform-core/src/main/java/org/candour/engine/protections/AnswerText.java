@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent.AnswerKey;
@@ -72,8 +71,9 @@ record AnswerText(AnswerKey answer, String cell, String text) {
         : value;
   }
 
-  boolean holds(QuotedWords quoted) {
-    return quoted.answer().equals(answer) && quoted.cell().equals(cell);
+  String wordsOf(QuotedWords quoted) {
+    Span span = spanOf(quoted);
+    return text.substring(span.start(), span.end());
   }
 
   Span spanOf(QuotedWords quoted) {
@@ -82,11 +82,6 @@ record AnswerText(AnswerKey answer, String cell, String text) {
     return words.isEmpty()
         ? new Span(0, 0)
         : new Span(words.get(0).start(), words.get(words.size() - 1).end());
-  }
-
-  /** Finds the words that another record protects. */
-  Stream<QuotedWords> quoting(RestrictedWords words) {
-    return words.in(text).stream().map(span -> quoting(span, RestrictedContent.ELSEWHERE));
   }
 
   QuotedWords quoting(Span span, AnswerKey source) {

@@ -2,9 +2,11 @@ package org.candour.engine.protections;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProtectionEvent.Decision;
@@ -12,6 +14,7 @@ import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
+import org.jspecify.annotations.Nullable;
 
 /** Every protection in a case, with its sources, its phrases and whether it has been checked. */
 public final class CaseProtections {
@@ -19,6 +22,9 @@ public final class CaseProtections {
   private final ProtectionHistory history;
   private final List<CaseProtection> all;
   private final Map<ProtectionKey, List<WithheldPhrase>> phrases = new HashMap<>();
+
+  /** The protections that withhold each normalised phrase. */
+  private @Nullable Map<String, Set<ProtectionKey>> withholding;
 
   private CaseProtections(Journal journal) {
     this.journal = journal;
@@ -79,8 +85,13 @@ public final class CaseProtections {
 
   /** Returns a protection's phrases, beginning with those that the case repeats. */
   public List<WithheldPhrase> phrasesOf(CaseProtection protection) {
-    return phrases.computeIfAbsent(
-        protection.key(), key -> new PhraseFinder(journal, history, protection).find());
+    return PhraseFinder.hasPhrases(protection.key())
+        ? phrases.computeIfAbsent(protection.key(), key -> finder().find(protection))
+        : List.of();
+  }
+
+  private PhraseFinder finder() {
+    return journal.derive(PhraseFinder.class, whole -> new PhraseFinder(whole, history));
   }
 
   /** Returns other people's homes that a hidden address takes with it until a person decides. */
@@ -93,10 +104,24 @@ public final class CaseProtections {
 
   /** Whether another protection here withholds a phrase of this one. */
   public boolean isAlsoCovered(CaseProtection protection, WithheldPhrase phrase) {
-    return all.stream()
-        .filter(other -> !other.key().equals(protection.key()))
-        .flatMap(other -> phrasesOf(other).stream())
-        .anyMatch(other -> !other.allowed() && other.matches(phrase.text()));
+    if (withholding == null) {
+      withholding = protectionsByPhrase();
+    }
+    return withholding.getOrDefault(RestrictedWords.normalise(phrase.text()), Set.of()).stream()
+        .anyMatch(other -> !other.equals(protection.key()));
+  }
+
+  private Map<String, Set<ProtectionKey>> protectionsByPhrase() {
+    Map<String, Set<ProtectionKey>> keys = new HashMap<>();
+    for (CaseProtection protection : all) {
+      for (WithheldPhrase phrase : phrasesOf(protection)) {
+        if (!phrase.allowed()) {
+          keys.computeIfAbsent(RestrictedWords.normalise(phrase.text()), any -> new HashSet<>())
+              .add(protection.key());
+        }
+      }
+    }
+    return keys;
   }
 
   public boolean isChecked(CaseProtection protection) {

@@ -1,14 +1,13 @@
 package org.candour.engine.protections;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.Decision;
 import org.candour.domain.journal.ProtectionEvent.ProtectionReviewed;
 import org.candour.domain.journal.ProtectionKey;
@@ -31,21 +30,33 @@ public final class PersonMarks {
   private final Set<String> copied = new HashSet<>();
   private final Set<String> everSet = new HashSet<>();
 
-  public PersonMarks(Journal journal, String member) {
-    for (KnownEntry known : journal.known()) {
-      JournalEvent event = known.event();
-      if (known.hasEffect()
-          && !WarnedAddresses.holdsFacts(event)
-          && WarnedAddresses.memberOf(event).equals(Optional.of(member))) {
-        // An entry that was corrected or withdrawn still shows what was once set.
-        PersonWarnings asGiven = warnings.after(known.entry().event().answers());
-        DETAILS.stream().filter(detail -> has(asGiven, detail)).forEach(everSet::add);
-        if (known.isActive()) {
-          boolean restatesCopy =
-              completesLift(known, journal) && !isOriginal(FamilyFields.HIDE_ADDRESS);
-          read(
-              event.answers(), restatesCopy || known.entry().metadata().by().equals(Actor.SERVICE));
+  /** The entries that give people's details, by person. */
+  private record Entries(Map<String, List<KnownEntry>> byMember) {
+    static Entries in(Journal journal) {
+      Map<String, List<KnownEntry>> byMember = new HashMap<>();
+      for (KnownEntry known : journal.known()) {
+        if (known.hasEffect() && !WarnedAddresses.holdsFacts(known.event())) {
+          WarnedAddresses.memberOf(known.event())
+              .ifPresent(
+                  member -> byMember.computeIfAbsent(member, any -> new ArrayList<>()).add(known));
         }
+      }
+      return new Entries(byMember);
+    }
+  }
+
+  public PersonMarks(Journal journal, String member) {
+    for (KnownEntry known :
+        journal.derive(Entries.class, Entries::in).byMember().getOrDefault(member, List.of())) {
+      // An entry that was corrected or withdrawn still shows what was once set.
+      PersonWarnings asGiven = warnings.after(known.entry().event().answers());
+      DETAILS.stream().filter(detail -> has(asGiven, detail)).forEach(everSet::add);
+      if (known.isActive()) {
+        boolean restatesCopy =
+            completesLift(known, journal) && !isOriginal(FamilyFields.HIDE_ADDRESS);
+        read(
+            known.event().answers(),
+            restatesCopy || known.entry().metadata().by().equals(Actor.SERVICE));
       }
     }
   }

@@ -19,36 +19,56 @@ import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
-/** Lists what one protection withholds, and where its case repeats each phrase. */
-record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection protection) {
+/** Lists what each of a case's protections withholds, and where the case repeats each phrase. */
+final class PhraseFinder {
   private static final Set<ProtectionKey.Type> ADDRESSES =
       Set.of(ProtectionKey.Type.ADDRESS, ProtectionKey.Type.HOUSE);
   private static final Set<ProtectionKey.Type> SENTENCES =
       Set.of(ProtectionKey.Type.RESTRICTED_ANSWER, ProtectionKey.Type.QUOTATION);
 
-  List<WithheldPhrase> find() {
-    ProtectionKey key = protection.key();
-    if (!ADDRESSES.contains(key.type()) && !SENTENCES.contains(key.type())) {
-      return List.of();
-    }
+  /** A quotation, with its normalised words. */
+  private record Repeat(QuotedWords quoted, String phrase) {}
+
+  private final Journal journal;
+  private final ProtectionHistory history;
+  private final RestrictedQuotations found;
+  private final Map<ProtectionKey, Set<AnswerKey>> sources;
+  private final List<Repeat> allRepeats;
+  private final Map<QuotedWords, Long> recordedAt;
+
+  PhraseFinder(Journal journal, ProtectionHistory history) {
+    this.journal = journal;
+    this.history = history;
     RestrictedContent content = RestrictedContent.in(journal);
-    RestrictedQuotations found = content.quoted();
     Map<AnswerKey, Set<ProtectionKey>> protections = content.protections();
-    Predicate<AnswerKey> isSource =
-        answer -> protections.getOrDefault(answer, Set.of()).contains(key);
-    Predicate<String> isOwn =
-        key.type() == ProtectionKey.Type.QUOTATION
-            ? recordedPhrases(found)::contains
-            : any -> false;
+    found = content.quoted();
+    sources = RestrictedContent.answersByProtection(protections);
+    allRepeats =
+        found.all().stream()
+            .filter(quoted -> isRepeat(quoted, protections.keySet()))
+            .map(quoted -> new Repeat(quoted, RestrictedWords.normalise(found.wordsOf(quoted))))
+            .toList();
+    recordedAt = recordedAt();
+  }
+
+  /** Whether a protection is of a kind that withholds words. */
+  static boolean hasPhrases(ProtectionKey key) {
+    return ADDRESSES.contains(key.type()) || SENTENCES.contains(key.type());
+  }
+
+  List<WithheldPhrase> find(CaseProtection protection) {
+    ProtectionKey key = protection.key();
+    Predicate<AnswerKey> isSource = sources.getOrDefault(key, Set.of())::contains;
+    Set<String> own =
+        key.type() == ProtectionKey.Type.QUOTATION ? recordedPhrases(protection) : Set.of();
 
     Map<String, List<QuotedWords>> repeats = new LinkedHashMap<>();
-    for (QuotedWords quoted : found.all()) {
-      boolean elsewhere = quoted.source().equals(RestrictedContent.ELSEWHERE);
-      if ((elsewhere || isSource.test(quoted.source())) && isRepeat(quoted, protections.keySet())) {
-        String phrase = RestrictedWords.normalise(found.wordsOf(quoted));
-        if (!elsewhere || isOwn.test(phrase)) {
-          repeats.computeIfAbsent(phrase, any -> new ArrayList<>()).add(quoted);
-        }
+    for (Repeat repeat : allRepeats) {
+      AnswerKey source = repeat.quoted().source();
+      if (source.equals(RestrictedContent.ELSEWHERE)
+          ? own.contains(repeat.phrase())
+          : isSource.test(source)) {
+        repeats.computeIfAbsent(repeat.phrase(), any -> new ArrayList<>()).add(repeat.quoted());
       }
     }
     RestrictedWords words = found.words(isSource);
@@ -65,7 +85,6 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
                     && !words.contains(phrase)
                     && RestrictedWords.ofAddress(phrase).isEmpty());
 
-    Map<QuotedWords, Long> recordedAt = recordedAt();
     List<WithheldPhrase> phrases = new ArrayList<>();
     repeats.forEach(
         (phrase, quotations) ->
@@ -78,21 +97,21 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
                         .sorted()
                         .toList(),
                     quotations.stream()
-                        .mapToLong(quoted -> since(quoted, recordedAt))
+                        .mapToLong(quoted -> since(protection, quoted))
                         .min()
                         .orElse(0),
-                    canAllow(phrase, words),
+                    canAllow(key, phrase, words),
                     false)));
     allowed.forEach(phrase -> phrases.add(new WithheldPhrase(phrase, List.of(), 0, false, true)));
     return phrases;
   }
 
-  private boolean canAllow(String phrase, RestrictedWords words) {
-    ProtectionKey.Type type = protection.key().type();
+  private boolean canAllow(ProtectionKey key, String phrase, RestrictedWords words) {
+    ProtectionKey.Type type = key.type();
     return type == ProtectionKey.Type.RESTRICTED_ANSWER
         || words.isPartOfAddress(phrase)
         || (type == ProtectionKey.Type.QUOTATION
-            && !(history.isFromAddress(protection.key()) && RestrictedWords.isPlace(phrase)));
+            && !(history.isFromAddress(key) && RestrictedWords.isPlace(phrase)));
   }
 
   /** An address is not a repeat of itself, and nor is a decision about it. */
@@ -106,7 +125,7 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
   }
 
   /** A copy of another record's words is made up of the entries that lifting it withdraws. */
-  private Set<String> recordedPhrases(RestrictedQuotations found) {
+  private Set<String> recordedPhrases(CaseProtection protection) {
     return protection.lifting().stream()
         .flatMap(withdrawal -> journal.find(((Corrected) withdrawal).sequence()).stream())
         .flatMap(found::stillWithheld)
@@ -124,7 +143,7 @@ record PhraseFinder(Journal journal, ProtectionHistory history, CaseProtection p
     return sequences;
   }
 
-  private long since(QuotedWords quoted, Map<QuotedWords, Long> recordedAt) {
+  private long since(CaseProtection protection, QuotedWords quoted) {
     return Math.max(
         protection.setBy().sequence(),
         recordedAt.getOrDefault(

@@ -84,7 +84,10 @@ public final class RestrictedContent {
    * file.
    */
   public static RestrictedContent in(List<JournalEntry> entries) {
-    Journal journal = Journal.of(entries).whole();
+    return Journal.of(entries).whole().derive(RestrictedContent.class, RestrictedContent::read);
+  }
+
+  private static RestrictedContent read(Journal journal) {
     Map<Long, ReturnEvent.ReturnRestricted> byEntry = new HashMap<>();
     for (ReturnEvent.ReturnRestricted restriction : latest(journal)) {
       versionsOf(filesOf(restriction, journal), journal)
@@ -132,11 +135,11 @@ public final class RestrictedContent {
 
   /** Returns where some answers of another record's entry repeat what this case protects. */
   public List<QuotedWords> quotedBy(JournalEntry entry, Predicate<String> fields) {
-    RestrictedWords words = words();
-    return AnswerText.in(entry).stream()
-        .filter(text -> fields.test(text.answer().field()))
-        .flatMap(text -> text.quoting(words))
-        .toList();
+    return QuotationSearch.ofAnotherRecord(words())
+        .in(
+            AnswerText.in(entry).stream()
+                .filter(text -> fields.test(text.answer().field()))
+                .toList());
   }
 
   /** Returns the sentences that are restricted here and can be sought in a related case. */
@@ -166,22 +169,27 @@ public final class RestrictedContent {
 
   /** Returns the past and present addresses that a person has hidden here, by their protection. */
   public Map<ProtectionKey, RestrictedWords> ownAddressesByProtection() {
-    Map<AnswerKey, Set<ProtectionKey>> protections = WarnedAddresses.protectionsIn(source);
+    Map<ProtectionKey, Set<AnswerKey>> answers =
+        answersByProtection(WarnedAddresses.protectionsIn(source));
     Map<ProtectionKey, RestrictedWords> addresses = new LinkedHashMap<>();
-    protections.values().stream()
-        .flatMap(Set::stream)
-        .distinct()
+    answers.keySet().stream()
         .filter(key -> key.type() == ProtectionKey.Type.ADDRESS)
         .filter(key -> new PersonMarks(source, key.id()).isOriginal(FamilyFields.HIDE_ADDRESS))
         .sorted(Comparator.comparing(ProtectionKey::id))
         .forEach(
             key ->
-                addresses.put(
-                    key,
-                    quoted()
-                        .words(
-                            answer -> protections.getOrDefault(answer, Set.of()).contains(key))));
+                addresses.put(key, quoted().words(answers.getOrDefault(key, Set.of())::contains)));
     return addresses;
+  }
+
+  /** Returns the answers that each protection covers, given the protections of each answer. */
+  static Map<ProtectionKey, Set<AnswerKey>> answersByProtection(
+      Map<AnswerKey, Set<ProtectionKey>> protections) {
+    Map<ProtectionKey, Set<AnswerKey>> answers = new HashMap<>();
+    protections.forEach(
+        (answer, keys) ->
+            keys.forEach(key -> answers.computeIfAbsent(key, any -> new HashSet<>()).add(answer)));
+    return answers;
   }
 
   /**
@@ -354,7 +362,7 @@ public final class RestrictedContent {
   }
 
   private Set<AnswerKey> addresses() {
-    return hidesAddressesIn.isPresent() ? WarnedAddresses.in(source) : Set.of();
+    return hidesAddressesIn.isPresent() ? WarnedAddresses.answersIn(source) : Set.of();
   }
 
   /** Whether nothing is restricted and no address is hidden. */
@@ -474,14 +482,17 @@ public final class RestrictedContent {
   }
 
   RestrictedQuotations quoted() {
-    // One derivation cannot start another.
-    Set<AnswerKey> addresses = WarnedAddresses.in(source);
-    ProtectionHistory history = ProtectionHistory.of(source);
-    AllowedPhrases allowed =
-        new AllowedPhrases(history, history.allowsAny() ? in(source).protections() : Map.of());
     return source.derive(
         RestrictedQuotations.class,
-        journal -> new RestrictedQuotations(journal, in(journal)::covers, addresses, allowed));
+        journal -> {
+          RestrictedContent all = in(journal);
+          ProtectionHistory history = ProtectionHistory.of(journal);
+          return new RestrictedQuotations(
+              journal,
+              all::covers,
+              WarnedAddresses.answersIn(journal),
+              new AllowedPhrases(history, history.allowsAny() ? all.protections() : Map.of()));
+        });
   }
 
   /** Returns the protections of each restricted answer and hidden address. */

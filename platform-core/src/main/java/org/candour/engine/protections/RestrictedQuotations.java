@@ -28,9 +28,9 @@ import org.candour.domain.journal.ProtectionEvent.QuotedWords;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.ReviewEvent;
-import org.candour.engine.matching.ApparentText;
-import org.candour.engine.matching.WordIndex;
+import org.candour.engine.matching.PhraseSet;
 import org.candour.engine.matching.WordIndex.Span;
+import org.candour.engine.protections.QuotationSearch.Sought;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -49,10 +49,19 @@ final class RestrictedQuotations {
   private final Predicate<AnswerKey> restricted;
   private final Set<AnswerKey> addresses;
   private final AllowedPhrases allowed;
-  private final List<AnswerText> texts;
+  private final EarlierSearches earlier;
+
+  /** Every answer that has any text, in order. */
+  private final Map<AnswerKey, SearchedAnswer> byKey = new LinkedHashMap<>();
+
+  /** The same without the hashes of files. */
+  private final List<SearchedAnswer> answers;
+
   private final long firstRestricted;
   private final Set<QuotedWords> quotations = new LinkedHashSet<>();
+  private final Map<AnswerKey, Map<String, List<QuotedWords>>> byCell = new HashMap<>();
   private final List<Held> held = new ArrayList<>();
+  private final Set<QuotedWords> carriedAddresses;
 
   RestrictedQuotations(
       Journal journal,
@@ -63,10 +72,13 @@ final class RestrictedQuotations {
     this.allowed = allowed;
     this.addresses = addresses;
     this.restricted = restricted;
-    texts =
-        journal.stream()
-            .flatMap(entry -> AnswerText.in(entry).stream())
-            .filter(text -> !text.answer().field().equals(AttachedFile.HASH))
+    earlier = EarlierSearches.of(journal);
+    for (JournalEntry entry : journal) {
+      earlier.answersOf(entry).forEach(answer -> byKey.put(answer.key(), answer));
+    }
+    answers =
+        byKey.values().stream()
+            .filter(answer -> !answer.key().field().equals(AttachedFile.HASH))
             .toList();
     firstRestricted =
         journal.stream()
@@ -77,27 +89,25 @@ final class RestrictedQuotations {
             .mapToLong(JournalEntry::sequence)
             .min()
             .orElse(Long.MAX_VALUE);
+    carriedAddresses =
+        RestrictedContent.protectedElsewhere(journal)
+            .filter(
+                known -> allowed.history().isFromAddress(ProtectionKey.quotation(known.sequence())))
+            .flatMap(known -> ((ProtectionsRecorded) known.event()).quotations().stream())
+            .collect(Collectors.toSet());
+    List<SearchedAnswer> left =
+        answers.stream().filter(answer -> isLeftByErasure(answer.key())).toList();
+    // What is left is also read in place of earlier wordings, whose positions no longer apply.
+    Set<AnswerKey> replaced =
+        left.stream().flatMap(answer -> replacedBy(answer).stream()).collect(Collectors.toSet());
     journal
         .activeEntries(ProtectionsRecorded.class)
         .flatMap(this::stillWithheld)
         .filter(quoted -> restricted.test(quoted.source()) || addresses.contains(quoted.source()))
-        .forEach(quotations::add);
-    List<AnswerText> left = texts.stream().filter(text -> isLeftByErasure(text.answer())).toList();
-    // What is left is also read in place of earlier wordings, whose positions no longer apply.
-    left.stream()
-        .flatMap(this::replacedBy)
-        .forEach(earlier -> quotations.removeIf(quoted -> quoted.answer().equals(earlier)));
+        .filter(quoted -> !replaced.contains(quoted.answer()))
+        .forEach(this::add);
     left.forEach(this::followErasure);
-    for (AnswerText text : left) {
-      for (QuotedWords quoted : quotationsIn(text)) {
-        replacedBy(text)
-            .map(
-                key ->
-                    new QuotedWords(
-                        key, quoted.cell(), quoted.from(), quoted.to(), quoted.source()))
-            .forEach(quotations::add);
-      }
-    }
+    left.forEach(this::copyToReplaced);
     collectSentences();
     if (allowed.history().allowsAny()) {
       held.replaceAll(
@@ -110,13 +120,22 @@ final class RestrictedQuotations {
     findQuotations();
   }
 
+  private void add(QuotedWords quoted) {
+    if (quotations.add(quoted)) {
+      byCell
+          .computeIfAbsent(quoted.answer(), any -> new HashMap<>())
+          .computeIfAbsent(quoted.cell(), any -> new ArrayList<>())
+          .add(quoted);
+    }
+  }
+
   /** Returns the quotations that an entry recorded, without those that have been allowed since. */
   Stream<QuotedWords> stillWithheld(KnownEntry record) {
     List<QuotedWords> recorded = ((ProtectionsRecorded) record.event()).quotations();
     if (!allowed.history().allowsAny()) {
       return recorded.stream();
     }
-    List<QuotedWords> freed =
+    Set<QuotedWords> freed =
         recorded.stream()
             .filter(
                 quoted ->
@@ -125,13 +144,13 @@ final class RestrictedQuotations {
                                 ? allowed.recordedBy(record.sequence())
                                 : allowed.from(quoted.source()))
                             .test(RestrictedWords.normalise(wordsOf(quoted))))
-            .toList();
+            .collect(Collectors.toSet());
     return recorded.stream()
         .filter(quoted -> !freed.contains(quoted) && !isTownOfAny(quoted, freed));
   }
 
   /** A town is withheld only beside a place. It is found again if another place remains. */
-  private boolean isTownOfAny(QuotedWords quoted, List<QuotedWords> streets) {
+  private boolean isTownOfAny(QuotedWords quoted, Set<QuotedWords> streets) {
     return addresses.contains(quoted.source())
         && streets.stream()
             .anyMatch(
@@ -143,22 +162,37 @@ final class RestrictedQuotations {
 
   /** Returns the words as they were typed, or an empty string if they have been erased. */
   String wordsOf(QuotedWords quoted) {
-    return journal.find(quoted.answer().place()).stream()
-        .flatMap(known -> AnswerText.in(known.entry()).stream())
-        .filter(text -> text.holds(quoted))
-        .map(text -> text.text().substring(text.spanOf(quoted).start(), text.spanOf(quoted).end()))
-        .findFirst()
+    return Optional.ofNullable(byKey.get(quoted.answer()))
+        .flatMap(answer -> answer.cell(quoted.cell()))
+        .map(text -> text.wordsOf(quoted))
         .orElse("");
   }
 
-  private Stream<AnswerKey> replacedBy(AnswerText left) {
-    AnswerKey original = original(left.answer());
-    return texts.stream()
-        .map(AnswerText::answer)
-        .filter(key -> key.field().equals(original.field()) && key.place() < left.answer().place())
-        .filter(
-            key -> original(key).equals(original) && valueOf(key).equals(valueOf(left.answer())))
-        .distinct();
+  /** Returns the earlier wordings of an answer, in order. */
+  private List<SearchedAnswer> wordingsBefore(AnswerKey answer) {
+    AnswerKey original = original(answer);
+    return answers.stream()
+        .filter(other -> other.key().place() < answer.place())
+        .filter(other -> original(other.key()).equals(original))
+        .toList();
+  }
+
+  private List<AnswerKey> replacedBy(SearchedAnswer left) {
+    return wordingsBefore(left.key()).stream()
+        .map(SearchedAnswer::key)
+        .filter(key -> valueOf(key).equals(valueOf(left.key())))
+        .toList();
+  }
+
+  private void copyToReplaced(SearchedAnswer left) {
+    List<AnswerKey> replaced = replacedBy(left);
+    for (AnswerText text : left.texts()) {
+      for (QuotedWords quoted : quotationsIn(text)) {
+        for (AnswerKey key : replaced) {
+          add(new QuotedWords(key, quoted.cell(), quoted.from(), quoted.to(), quoted.source()));
+        }
+      }
+    }
   }
 
   private Optional<Value> valueOf(AnswerKey answer) {
@@ -168,20 +202,20 @@ final class RestrictedQuotations {
         .map(Value::open);
   }
 
-  private void followErasure(AnswerText text) {
-    for (QuotedWords quoted : List.copyOf(quotations)) {
-      if (original(quoted.answer()).equals(original(text.answer()))) {
-        texts.stream()
-            .filter(
-                earlier ->
-                    earlier.answer().place() < text.answer().place()
-                        && earlier.cell().equals(text.cell()))
-            .filter(earlier -> original(earlier.answer()).equals(original(text.answer())))
-            .reduce((earlier, later) -> later)
-            .filter(earlier -> earlier.holds(quoted) && isBeingErased(earlier.answer()))
-            .flatMap(earlier -> text.remainderOf(quoted, earlier))
-            .ifPresent(quotations::add);
-      }
+  private void followErasure(SearchedAnswer left) {
+    List<SearchedAnswer> wordings = wordingsBefore(left.key());
+    if (wordings.stream().noneMatch(wording -> byCell.containsKey(wording.key()))) {
+      return;
+    }
+    for (AnswerText text : left.texts()) {
+      wordings.stream()
+          .flatMap(wording -> wording.cell(text.cell()).stream())
+          .reduce((first, later) -> later)
+          .filter(last -> !quotationsIn(last).isEmpty() && isBeingErased(last.answer()))
+          .ifPresent(
+              last ->
+                  quotationsIn(last)
+                      .forEach(quoted -> text.remainderOf(quoted, last).ifPresent(this::add)));
     }
   }
 
@@ -195,40 +229,65 @@ final class RestrictedQuotations {
   private void collectSentences() {
     Map<String, RestrictedWords> byAddress = new HashMap<>();
     Set<String> people = addresses.isEmpty() ? Set.of() : wordsOfNames();
-    Map<AnswerText, WordIndex> accounts = new LinkedHashMap<>();
-    texts.stream()
-        .filter(
-            text -> !restricted.test(text.answer()) && isOwnAccount(text.answer(), firstRestricted))
-        .forEach(text -> accounts.put(text, new WordIndex(text.text())));
-    for (AnswerText text : texts) {
-      if (restricted.test(text.answer())) {
-        Optional<String> agency = agencyOf(text.answer());
-        List<WordIndex> open =
-            accounts.entrySet().stream()
-                .filter(account -> !isSentBy(account.getKey().answer(), agency))
-                .map(Map.Entry::getValue)
-                .toList();
-        held.add(
-            new Held(
-                text.answer(), original(text.answer()), RestrictedWords.of(text.text(), open)));
+    Map<AnswerKey, Set<String>> accounts = restrictedSentencesInAccounts();
+    for (SearchedAnswer answer : answers) {
+      AnswerKey key = answer.key();
+      if (restricted.test(key)) {
+        held.add(new Held(key, original(key), notGivenOpenly(answer, accounts)));
       }
-      if (isAddress(text.answer())) {
+      if (isAddress(key)) {
         // It is withheld whole, even if no phrase of it could be recognised elsewhere.
-        quotations.add(text.quoting(new Span(0, text.text().length()), original(text.answer())));
+        answer
+            .texts()
+            .forEach(text -> add(text.quoting(new Span(0, text.text().length()), original(key))));
       }
-      for (QuotedWords quoted : quotationsIn(text)) {
-        Span span = text.spanOf(quoted);
-        String words = text.text().substring(span.start(), span.end());
-        held.add(
-            new Held(
-                text.answer(),
-                quoted.source(),
-                addresses.contains(quoted.source())
-                    ? byAddress.computeIfAbsent(
-                        words, address -> RestrictedWords.ofAddress(address).withoutNames(people))
-                    : exactly(words, isCarriedAddress(quoted))));
+      for (AnswerText text : byCell.containsKey(key) ? answer.texts() : List.<AnswerText>of()) {
+        for (QuotedWords quoted : quotationsIn(text)) {
+          String words = text.wordsOf(quoted);
+          held.add(
+              new Held(
+                  key,
+                  quoted.source(),
+                  addresses.contains(quoted.source())
+                      ? byAddress.computeIfAbsent(
+                          words, address -> RestrictedWords.ofAddress(address).withoutNames(people))
+                      : exactly(words, isCarriedAddress(quoted))));
+        }
       }
     }
+  }
+
+  /** Returns the restricted sentences that each unrestricted return or referral also has. */
+  private Map<AnswerKey, Set<String>> restrictedSentencesInAccounts() {
+    Set<String> sentences =
+        RestrictedWords.union(
+                answers.stream()
+                    .filter(answer -> restricted.test(answer.key()))
+                    .map(SearchedAnswer::sentences))
+            .sentences();
+    if (sentences.isEmpty()) {
+      return Map.of();
+    }
+    PhraseSet sought = earlier.forSentences(sentences);
+    return answers.stream()
+        .filter(
+            answer -> !restricted.test(answer.key()) && isOwnAccount(answer.key(), firstRestricted))
+        .filter(answer -> !answer.phrases(sought).isEmpty())
+        .collect(Collectors.toMap(SearchedAnswer::key, answer -> answer.phrases(sought)));
+  }
+
+  /** Anyone may repeat a sentence that someone other than the restricting agency gave. */
+  private RestrictedWords notGivenOpenly(
+      SearchedAnswer answer, Map<AnswerKey, Set<String>> accounts) {
+    Optional<String> agency = agencyOf(answer.key());
+    Set<String> open =
+        accounts.entrySet().stream()
+            .filter(account -> !isSentBy(account.getKey(), agency))
+            .flatMap(account -> account.getValue().stream())
+            .collect(Collectors.toSet());
+    return open.isEmpty()
+        ? answer.sentences()
+        : answer.sentences().only(sentence -> !open.contains(sentence));
   }
 
   /**
@@ -259,28 +318,28 @@ final class RestrictedQuotations {
   }
 
   private void findQuotations() {
-    Map<AnswerKey, RestrictedWords> bySource = new LinkedHashMap<>();
-    held.forEach(
-        sentences -> bySource.computeIfAbsent(sentences.source(), source -> words(source::equals)));
-    for (AnswerText text : bySource.isEmpty() ? List.<AnswerText>of() : texts) {
-      List<AnswerKey> sources =
-          bySource.keySet().stream()
-              .filter(
-                  source ->
-                      addresses.contains(source)
-                          || mayQuote(text.answer(), agencyOf(source), firstRestricted))
-              .toList();
-      if (!sources.isEmpty() && !isAddress(text.answer())) {
-        ApparentText apparent = new ApparentText(text.text());
-        WordIndex index = new WordIndex(apparent.text());
-        bySource.forEach(
-            (source, words) -> {
-              if (sources.contains(source)) {
-                words
-                    .in(apparent, index)
-                    .forEach(span -> quotations.add(text.quoting(span, source)));
-              }
-            });
+    QuotationSearch search =
+        earlier.forQuotations(
+            held.stream()
+                .collect(
+                    Collectors.groupingBy(
+                        Held::source,
+                        LinkedHashMap::new,
+                        Collectors.mapping(Held::words, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(
+                    each ->
+                        new Sought(each.getKey(), RestrictedWords.union(each.getValue().stream())))
+                .toList());
+    for (SearchedAnswer answer : answers) {
+      if (!isAddress(answer.key())) {
+        for (QuotedWords quoted : answer.quotations(search)) {
+          if (addresses.contains(quoted.source())
+              || mayQuote(answer.key(), agencyOf(quoted.source()), firstRestricted)) {
+            add(quoted);
+          }
+        }
       }
     }
   }
@@ -339,23 +398,26 @@ final class RestrictedQuotations {
   }
 
   private List<QuotedWords> quotationsIn(AnswerText text) {
-    return quotations.stream().filter(text::holds).toList();
+    return List.copyOf(
+        byCell.getOrDefault(text.answer(), Map.of()).getOrDefault(text.cell(), List.of()));
   }
 
   List<QuotedWords> repeatsOf(RestrictedWords words, Optional<String> restrictedBy) {
-    return texts.stream()
-        .filter(text -> mayQuote(text.answer(), restrictedBy, 0))
-        .flatMap(text -> text.quoting(words))
-        .toList();
+    return repeats(words, answer -> mayQuote(answer, restrictedBy, 0));
   }
 
   /** An address is withheld whoever gives it. */
   List<QuotedWords> repeatsOfAddress(RestrictedWords address) {
-    RestrictedWords sought = address.withoutNames(wordsOfNames());
-    return texts.stream()
-        .filter(text -> !isAddress(text.answer()))
-        .flatMap(text -> text.quoting(sought))
-        .toList();
+    return repeats(address.withoutNames(wordsOfNames()), answer -> !isAddress(answer));
+  }
+
+  private List<QuotedWords> repeats(RestrictedWords words, Predicate<AnswerKey> searched) {
+    return QuotationSearch.ofAnotherRecord(words)
+        .in(
+            answers.stream()
+                .filter(answer -> searched.test(answer.key()))
+                .flatMap(answer -> answer.texts().stream())
+                .toList());
   }
 
   List<QuotedWords> all() {
@@ -426,10 +488,7 @@ final class RestrictedQuotations {
 
   /** Whether the words were recorded as a related case's hidden address. */
   boolean isCarriedAddress(QuotedWords quoted) {
-    return RestrictedContent.protectedElsewhere(journal)
-        .filter(known -> ((ProtectionsRecorded) known.event()).quotations().contains(quoted))
-        .anyMatch(
-            known -> allowed.history().isFromAddress(ProtectionKey.quotation(known.sequence())));
+    return carriedAddresses.contains(quoted);
   }
 
   /**
@@ -440,8 +499,7 @@ final class RestrictedQuotations {
     if (!quoted.source().equals(RestrictedContent.ELSEWHERE)) {
       return addresses.contains(quoted.source());
     }
-    Span span = text.spanOf(quoted);
-    return RestrictedWords.isPlace(text.text().substring(span.start(), span.end()))
+    return RestrictedWords.isPlace(text.wordsOf(quoted))
         || (quoted.to() - quoted.from() < RestrictedWords.FEWEST_WORDS
             && quotationsIn(text).stream()
                 .anyMatch(

@@ -19,6 +19,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Markup;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.matching.ApparentText;
+import org.candour.engine.matching.PhraseSet;
 import org.candour.engine.matching.PlaceMentions;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.matching.WordIndex;
@@ -117,6 +118,9 @@ public record RestrictedWords(
 
   public static RestrictedWords union(Stream<RestrictedWords> all) {
     List<RestrictedWords> parts = all.toList();
+    if (parts.size() == 1) {
+      return parts.get(0);
+    }
     return new RestrictedWords(
         joined(parts, RestrictedWords::sentences),
         joined(parts, RestrictedWords::places),
@@ -133,8 +137,9 @@ public record RestrictedWords(
     return entries.stream().anyMatch(entry -> !AnswerText.in(entry).isEmpty());
   }
 
-  /** Returns a quick test of whether these entries hold any sentence or place of a set. */
-  public static Predicate<RestrictedWords> repeatedIn(List<JournalEntry> entries) {
+  /** Returns a test of whether these entries hold any sentence or place of one of these sets. */
+  public static Predicate<RestrictedWords> repeatedIn(
+      List<JournalEntry> entries, List<RestrictedWords> sets) {
     WordIndex index =
         new WordIndex(
             new ApparentText(
@@ -143,7 +148,9 @@ public record RestrictedWords(
                         .map(AnswerText::text)
                         .collect(Collectors.joining("\n")))
                 .text());
-    return sought -> sought.phrases().anyMatch(each -> !index.findPhrase(words(each)).isEmpty());
+    Set<String> found =
+        new PhraseSet(sets.stream().flatMap(RestrictedWords::phrases).toList()).foundIn(index);
+    return sought -> sought.phrases().anyMatch(found::contains);
   }
 
   /** Returns the texts of some answers of an entry. */
@@ -196,6 +203,15 @@ public record RestrictedWords(
         sentences.stream().filter(wanted).collect(Collectors.toSet()),
         places.stream().filter(wanted).collect(Collectors.toSet()),
         names.stream().filter(name -> wanted.test(name.word())).collect(Collectors.toSet()),
+        localities);
+  }
+
+  /** Returns them with no sentences but these. It is quick however many sentences are left out. */
+  RestrictedWords withSentencesAmong(Set<String> wanted) {
+    return new RestrictedWords(
+        wanted.stream().filter(sentences::contains).collect(Collectors.toSet()),
+        places,
+        names,
         localities);
   }
 

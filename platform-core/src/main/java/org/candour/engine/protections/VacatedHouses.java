@@ -17,7 +17,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProtectionEvent.ProtectionsRecorded;
 import org.candour.engine.family.FamilyFields;
-import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.matching.AddressMatcher;
 import org.candour.engine.protections.WarnedAddresses.Detail;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
@@ -38,8 +38,9 @@ final class VacatedHouses {
   private static final Value NO = new Value.YesNo(false);
 
   private final Journal journal;
-  private final List<Detail> addresses;
-  private final List<Detail> households;
+  private final PersonDetails addresses;
+  private final PersonDetails households;
+  private final AddressMatcher matcher;
   private final Map<String, String> mentioned = new HashMap<>();
 
   /**
@@ -52,9 +53,11 @@ final class VacatedHouses {
 
   VacatedHouses(
       Journal journal,
-      List<Detail> addresses,
-      List<Detail> households,
-      Function<String, PersonWarnings> now) {
+      PersonDetails addresses,
+      PersonDetails households,
+      Function<String, PersonWarnings> now,
+      AddressMatcher matcher) {
+    this.matcher = matcher;
     this.journal = journal;
     this.addresses = addresses;
     this.households = households;
@@ -105,7 +108,8 @@ final class VacatedHouses {
           if (wasHiddenBefore(person, sequence)
               && livesApart(person, sequence)
               && livesApart(person, Long.MAX_VALUE)) {
-            latest(addresses, other, sequence)
+            addresses
+                .of(other, sequence)
                 .filter(house -> !isCorrectedAfter(sequence, person, house))
                 .flatMap(this::sameHouse)
                 .filter(address -> !mayLiveAt(person, WarnedAddresses.text(address)))
@@ -119,7 +123,7 @@ final class VacatedHouses {
     return !livesApart(person, Long.MAX_VALUE)
         || ownAddresses(person)
             .anyMatch(
-                own -> isErased(own) || PlacePhrases.mayBeSame(WarnedAddresses.text(own), address));
+                own -> isErased(own) || matcher.mayBeSame(WarnedAddresses.text(own), address));
   }
 
   /**
@@ -136,17 +140,16 @@ final class VacatedHouses {
 
   /** A member of the household who has no address of their own lives at the household's. */
   private boolean livesApart(String person, long asAt) {
-    return latest(addresses, person, asAt)
-            .anyMatch(address -> !WarnedAddresses.text(address).isBlank())
-        || latest(households, person, asAt).anyMatch(answer -> answer.value().equals(NO));
+    return addresses.of(person, asAt).anyMatch(address -> !WarnedAddresses.text(address).isBlank())
+        || households.of(person, asAt).anyMatch(answer -> answer.value().equals(NO));
   }
 
   /** Returns each address that a person has had while it was hidden. */
   private Stream<Detail> ownAddresses(String person) {
     long since = firstHidden.getOrDefault(person, 0L);
     return Stream.concat(
-        latest(addresses, person, since),
-        addresses.stream()
+        addresses.of(person, since),
+        addresses.all().stream()
             .filter(
                 address ->
                     personOf(address.member()).equals(person) && address.answer().place() > since));
@@ -162,7 +165,7 @@ final class VacatedHouses {
                     .equals(Optional.of(person)))
         .forEach(entry -> entries.add(entry.sequence()));
     Set<String> fields = new HashSet<>(Set.of(Corrected.WITHDRAWN, FamilyFields.HOUSEHOLD));
-    addresses.forEach(address -> fields.add(address.answer().field()));
+    addresses.all().forEach(address -> fields.add(address.answer().field()));
     return journal.stream()
         .anyMatch(
             entry ->
@@ -174,21 +177,17 @@ final class VacatedHouses {
 
   private Stream<Detail> sameHouse(Detail house) {
     String text = WarnedAddresses.text(house);
-    return addresses.stream()
+    return addresses.all().stream()
         .filter(
             other ->
                 !text.isBlank()
                     && (text.equalsIgnoreCase(WarnedAddresses.text(other))
-                        || PlacePhrases.isSameHouse(text, WarnedAddresses.text(other))));
+                        || matcher.isSameHouse(text, WarnedAddresses.text(other))));
   }
 
   private static boolean isErased(Detail address) {
     return address.value() instanceof Value.Erased
         || WarnedAddresses.text(address).contains(Value.Erased.MARKER);
-  }
-
-  private static Stream<Detail> latest(List<Detail> details, String person, long asAt) {
-    return WarnedAddresses.latest(details, asAt).filter(detail -> detail.member().equals(person));
   }
 
   private String personOf(String member) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
-import org.candour.engine.matching.PlacePhrases;
+import org.candour.engine.matching.AddressMatcher;
 import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 
@@ -52,39 +53,56 @@ public final class WarnedAddresses {
   /** One answer about a person, as corrected. */
   record Detail(String member, AnswerKey answer, Value value) {}
 
-  private final List<Detail> addresses = new ArrayList<>();
-  private final List<Detail> households = new ArrayList<>();
+  /** The protected answers as they are known without the policy. */
+  private record Answers(Set<AnswerKey> keys) {}
+
+  private final PersonDetails addresses;
+  private final PersonDetails households;
+  private final AddressMatcher matcher = new AddressMatcher();
   private final Map<String, PersonWarnings> people = new TreeMap<>();
 
   /** The people whose address is hidden. */
   private final Set<String> warned = new TreeSet<>();
 
   private final Set<Whereabouts> covered = new LinkedHashSet<>();
+  private final Set<String> released = new HashSet<>();
   private final VacatedHouses vacated;
 
-  public WarnedAddresses(Journal journal, Meanings meanings) {
-    this(journal.whole(), (Predicate<String>) fact -> meanings.of(fact).locatesSubject());
+  /** Reads the whole of a case, once for each state of its journal. */
+  public static WarnedAddresses in(Journal journal, Meanings meanings) {
+    return journal
+        .whole()
+        .derive(
+            WarnedAddresses.class,
+            meanings,
+            all -> new WarnedAddresses(all, fact -> meanings.of(fact).locatesSubject()));
+  }
+
+  private static WarnedAddresses withoutPolicy(Journal journal) {
+    return journal.derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false));
   }
 
   /**
    * Returns the protected answers without consulting the policy. An address among the case's facts
    * is then known by its record, which is written with the entry that makes it unsafe.
    */
-  static Set<AnswerKey> in(Journal journal) {
-    return mayHideAny(journal)
-        ? journal
-            .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
-            .covered
-            .stream()
-            .map(Whereabouts::answer)
-            .collect(Collectors.toSet())
-        : Set.of();
+  static Set<AnswerKey> answersIn(Journal journal) {
+    return journal.derive(Answers.class, WarnedAddresses::findAnswers).keys();
   }
 
-  /** Returns the protections that cover each of the answers that {@link #in} returns. */
+  private static Answers findAnswers(Journal journal) {
+    return new Answers(
+        mayHideAny(journal)
+            ? withoutPolicy(journal).covered.stream()
+                .map(Whereabouts::answer)
+                .collect(Collectors.toUnmodifiableSet())
+            : Set.of());
+  }
+
+  /** Returns the protections that cover each of the answers that {@link #answersIn} returns. */
   static Map<AnswerKey, Set<ProtectionKey>> protectionsIn(Journal journal) {
     Map<AnswerKey, Set<ProtectionKey>> keys = new LinkedHashMap<>();
-    if (in(journal).isEmpty()) {
+    if (answersIn(journal).isEmpty()) {
       return keys;
     }
     Map<String, String> personOf = new HashMap<>();
@@ -96,9 +114,7 @@ public final class WarnedAddresses {
             .flatMap(known -> ((ProtectionsRecorded) known.event()).addresses().stream())
             .map(Whereabouts::answer)
             .toList();
-    for (Whereabouts address :
-        journal.derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
-            .covered) {
+    for (Whereabouts address : withoutPolicy(journal).covered) {
       Set<ProtectionKey> covering = keys.computeIfAbsent(address.answer(), any -> new HashSet<>());
       if (!address.member().equals(IN_ANOTHER_CASE)) {
         covering.add(
@@ -146,7 +162,8 @@ public final class WarnedAddresses {
   }
 
   private WarnedAddresses(Journal journal, Predicate<String> isAddressFact) {
-
+    List<Detail> places = new ArrayList<>();
+    List<Detail> atHome = new ArrayList<>();
     List<Whereabouts> recorded =
         journal
             .active(ProtectionsRecorded.class)
@@ -159,24 +176,29 @@ public final class WarnedAddresses {
       if (fact
           ? isAddressFact.test(field) || known.contains(detail.answer())
           : ADDRESSES.contains(field)) {
-        addresses.add(detail);
+        places.add(detail);
       } else if (!fact && field.equals(FamilyFields.HOUSEHOLD)) {
-        households.add(detail);
+        atHome.add(detail);
       }
     }
+    addresses = new PersonDetails(places);
+    households = new PersonDetails(atHome);
     journal.active().map(KnownEntry::event).forEach(this::readWarnings);
     journal.active(FurtherReferralEvent.AboutPerson.class).forEach(this::followFamily);
     people.keySet().stream().filter(person -> of(person).hidesAddress()).forEach(warned::add);
     carriedIn(journal).findAny().ifPresent(entry -> warned.add(IN_ANOTHER_CASE));
     recorded.stream().filter(address -> warned.contains(address.member())).forEach(covered::add);
-    vacated = new VacatedHouses(journal, addresses, households, this::of);
+    vacated = new VacatedHouses(journal, addresses, households, this::of, matcher);
+    List<Detail> ofHousehold = places.stream().filter(this::isOfHousehold).toList();
+    Map<String, List<Detail>> samePlaces = new HashMap<>();
     for (String member : warned) {
-      addressesOf(member, Long.MAX_VALUE).forEach(address -> cover(address, member));
-      coverHousehold(member);
-      vacated
-          .releasedFrom(member)
-          .forEach(address -> covered.remove(new Whereabouts(address.answer(), member)));
-      coverSamePlaces(member);
+      addresses.of(member, Long.MAX_VALUE).forEach(address -> cover(address, member));
+      coverHousehold(member, ofHousehold);
+      for (Detail address : vacated.releasedFrom(member)) {
+        covered.remove(new Whereabouts(address.answer(), member));
+        released.add(text(address));
+      }
+      coverSamePlaces(member, place -> samePlaces.computeIfAbsent(place, this::samePlaces));
     }
   }
 
@@ -222,7 +244,7 @@ public final class WarnedAddresses {
   /** Returns every address in the case, by its answer. */
   public Map<AnswerKey, String> typed() {
     Map<AnswerKey, String> typed = new LinkedHashMap<>();
-    addresses.stream()
+    addresses.all().stream()
         .filter(address -> !text(address).isBlank())
         .forEach(address -> typed.put(address.answer(), text(address)));
     return typed;
@@ -239,7 +261,7 @@ public final class WarnedAddresses {
 
   /** Returns the addresses that are hidden because of one person, each as it was typed. */
   public List<String> hiddenFor(String person) {
-    return addresses.stream()
+    return addresses.all().stream()
         .filter(address -> isCovered(address, person))
         .map(WarnedAddresses::text)
         .filter(text -> !text.isBlank())
@@ -257,21 +279,18 @@ public final class WarnedAddresses {
 
   /** Returns the homes that are hidden with a person's address, and that a no would show. */
   static List<Home> homesHiddenWith(String person, Journal journal) {
-    return journal
-        .derive(WarnedAddresses.class, all -> new WarnedAddresses(all, fact -> false))
-        .homesHiddenWith(person);
+    return withoutPolicy(journal).homesHiddenWith(person);
   }
 
   private List<Home> homesHiddenWith(String person) {
     long moved =
-        Stream.concat(addresses.stream(), households.stream())
-            .filter(detail -> detail.member().equals(person))
+        Stream.concat(addresses.of(person).stream(), households.of(person).stream())
             .mapToLong(detail -> detail.answer().place())
             .max()
             .orElse(0);
-    return latest(addresses, Long.MAX_VALUE)
-        .filter(address -> isCovered(address, person) && !text(address).isBlank())
+    return addresses.present().stream()
         .filter(address -> !warned.contains(address.member()))
+        .filter(address -> isCovered(address, person) && !text(address).isBlank())
         .filter(
             address ->
                 warned.stream()
@@ -286,9 +305,7 @@ public final class WarnedAddresses {
 
   /** Whether the business unit has answered that a house of someone's household is safe to show. */
   public boolean isReleased(String address) {
-    return warned.stream()
-        .flatMap(member -> vacated.releasedFrom(member).stream())
-        .anyMatch(released -> text(released).equals(address));
+    return released.contains(address);
   }
 
   /** Whether a person whose address is hidden may live at an address. */
@@ -299,45 +316,49 @@ public final class WarnedAddresses {
   /** Whether a person's address is protected, either now or as it stood at an entry. */
   public boolean hides(String member, long asAt) {
     return warned.contains(member)
-        || Stream.concat(addressesOf(member, asAt), addressesOf(member, Long.MAX_VALUE))
+        || Stream.concat(addresses.of(member, asAt), addresses.of(member, Long.MAX_VALUE))
             .anyMatch(address -> warned.stream().anyMatch(person -> isCovered(address, person)));
   }
 
-  private void coverHousehold(String member) {
+  private void coverHousehold(String member, List<Detail> ofHousehold) {
     // The answer is recorded too, so that it still counts once it is erased.
     Optional<Detail> atHome =
-        latest(households, Long.MAX_VALUE)
-            .filter(
-                answer ->
-                    answer.member().equals(member)
-                        && (answer.value().equals(YES) || isCovered(answer, member)))
+        households
+            .of(member, Long.MAX_VALUE)
+            .filter(answer -> answer.value().equals(YES) || isCovered(answer, member))
             .findFirst();
     atHome.ifPresent(answer -> cover(answer, member));
     if (atHome.isPresent() || member.equals(Family.SUBJECT)) {
-      addresses.stream().filter(this::isOfHousehold).forEach(address -> cover(address, member));
+      ofHousehold.forEach(address -> cover(address, member));
     }
   }
 
   private boolean isOfHousehold(Detail address) {
     return address.member().equals(Family.SUBJECT)
         || Stream.concat(
-                latest(households, address.answer().place()), latest(households, Long.MAX_VALUE))
-            .anyMatch(
-                answer -> answer.member().equals(address.member()) && answer.value().equals(YES));
+                households.of(address.member(), address.answer().place()),
+                households.of(address.member(), Long.MAX_VALUE))
+            .anyMatch(answer -> answer.value().equals(YES));
   }
 
-  private void coverSamePlaces(String member) {
+  private void coverSamePlaces(String member, Function<String, List<Detail>> samePlaces) {
     List<Detail> places =
-        new ArrayList<>(addresses.stream().filter(address -> isCovered(address, member)).toList());
+        new ArrayList<>(
+            addresses.all().stream().filter(address -> isCovered(address, member)).toList());
+    Set<String> followed = new HashSet<>();
     for (int next = 0; next < places.size(); next++) {
-      for (Detail other : addresses) {
-        if (!isCovered(other, member)
-            && PlacePhrases.mayBeSame(text(places.get(next)), text(other))) {
+      String place = text(places.get(next));
+      for (Detail other : followed.add(place) ? samePlaces.apply(place) : List.<Detail>of()) {
+        if (!isCovered(other, member)) {
           cover(other, member);
           places.add(other);
         }
       }
     }
+  }
+
+  private List<Detail> samePlaces(String place) {
+    return addresses.all().stream().filter(other -> matcher.mayBeSame(place, text(other))).toList();
   }
 
   static String text(Detail address) {
@@ -352,18 +373,6 @@ public final class WarnedAddresses {
 
   private boolean isCovered(Detail detail, String member) {
     return covered.contains(new Whereabouts(detail.answer(), member));
-  }
-
-  private Stream<Detail> addressesOf(String member, long asAt) {
-    return latest(addresses, asAt).filter(address -> address.member().equals(member));
-  }
-
-  static Stream<Detail> latest(List<Detail> details, long asAt) {
-    Map<List<String>, Detail> latest = new LinkedHashMap<>();
-    details.stream()
-        .filter(detail -> detail.answer().place() <= asAt)
-        .forEach(detail -> latest.put(List.of(detail.member(), detail.answer().field()), detail));
-    return latest.values().stream();
   }
 
   private static Stream<Detail> details(KnownEntry known) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.journal.JournalEntry;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class Journal extends AbstractList<JournalEntry> implements RandomAccess {
   private final List<JournalEntry> entries;
   private volatile @Nullable List<KnownEntry> known;
-  private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
+  private final Map<Object, Derivation> derived = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Object> inherited;
 
   private final @Nullable Journal whole;
 
@@ -33,6 +35,12 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
   }
 
   private Journal(List<JournalEntry> entries, @Nullable Journal whole) {
+    this(entries, whole, new ConcurrentHashMap<>());
+  }
+
+  private Journal(
+      List<JournalEntry> entries, @Nullable Journal whole, Map<Class<?>, Object> inherited) {
+    this.inherited = inherited;
     this.entries = List.copyOf(entries);
     this.whole = whole;
   }
@@ -56,6 +64,11 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
     return whole == null ? this : whole;
   }
 
+  /** Returns these entries as a whole journal, as if their case had no others. */
+  public Journal alone() {
+    return whole == null ? this : derive(Journal.class, part -> new Journal(entries));
+  }
+
   /** Returns every entry with its corrections applied. */
   public List<KnownEntry> known() {
     List<KnownEntry> corrected = known;
@@ -70,7 +83,37 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
    * Returns something that is slow to derive and depends on these entries alone, deriving it once.
    */
   public <T> T derive(Class<T> kind, Function<Journal, T> derivation) {
-    return kind.cast(derived.computeIfAbsent(kind, absent -> derivation.apply(this)));
+    return kind.cast(derived(kind, derivation));
+  }
+
+  /** The same for something that also depends on one other value. */
+  public <T> T derive(Class<T> kind, Object input, Function<Journal, T> derivation) {
+    return kind.cast(derived(List.of(kind, input), derivation));
+  }
+
+  private Object derived(Object key, Function<Journal, ?> derivation) {
+    return derived.computeIfAbsent(key, any -> new Derivation()).of(this, derivation);
+  }
+
+  /** It runs outside the map's lock, so that one derivation can start another. */
+  private static final class Derivation {
+    private @Nullable Object result;
+
+    synchronized Object of(Journal journal, Function<Journal, ?> derivation) {
+      if (result == null) {
+        result = derivation.apply(journal);
+      }
+      return result;
+    }
+  }
+
+  /**
+   * Returns an object that this journal shares with every journal that {@linkplain #plus extends}
+   * it, so that work on its entries need not be repeated after each append. An append may be rolled
+   * back, so the object must check that an entry is the one that it worked on.
+   */
+  public <T> T inherited(Class<T> kind, Supplier<T> creation) {
+    return kind.cast(inherited.computeIfAbsent(kind, absent -> creation.get()));
   }
 
   /** Returns the journal as it was at an instant. */
@@ -115,7 +158,7 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
   public Journal plus(List<JournalEntry> more) {
     List<JournalEntry> longer = new ArrayList<>(entries);
     longer.addAll(more);
-    return new Journal(longer);
+    return new Journal(longer, null, inherited);
   }
 
   @Override

@@ -51,7 +51,7 @@ class CopiedProtectionsTest {
   }
 
   private static boolean hides(Siblings family) {
-    return new WarnedAddresses(Journal.of(family.view().history()), Meanings.UNDECLARED)
+    return WarnedAddresses.in(Journal.of(family.view().history()), Meanings.UNDECLARED)
         .hides(MOTHER, Long.MAX_VALUE);
   }
 

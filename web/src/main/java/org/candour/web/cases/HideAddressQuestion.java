@@ -25,7 +25,7 @@ import org.candour.web.common.form.FormData;
 public record HideAddressQuestion(String name, PersonWarnings now) {
   /** Asks about someone in a case, or about a new person if the id is not in it. */
   public static HideAddressQuestion about(String member, CaseView view, String name) {
-    var addresses = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    var addresses = WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings());
     return new HideAddressQuestion(name, addresses.of(member));
   }
 

@@ -297,7 +297,7 @@ class FurtherReferralTest {
     assertThat(submit(form, safe).getStatus()).isEqualTo(303);
 
     CaseView view = view("mo");
-    var addresses = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    var addresses = WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings());
     assertThat(view.family().relatives())
         .filteredOn(FamilyMember::doNotContact)
         .extracting(member -> addresses.of(member.id()).hidesAddress())
@@ -360,7 +360,7 @@ class FurtherReferralTest {
                 "mo",
                 form.command(choices(form).with("person-1", place).with("person-2", "LEFT_OUT"))));
 
-    var warned = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    var warned = WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings());
     assertThat(List.of("relative-1", "relative-2"))
         .allMatch(id -> warned.hides(id, Long.MAX_VALUE));
   }
@@ -690,8 +690,7 @@ reviews:
         .extracting(person -> person.displayName() + " " + person.doNotContact())
         .containsExactly("Mia Alder true", "Kyle Vargas false");
     assertThat(
-            new WarnedAddresses(
-                    Journal.of(view("mo").history()), view("mo").frameworks().meanings())
+            WarnedAddresses.in(Journal.of(view("mo").history()), view("mo").frameworks().meanings())
                 .hides(referral + "-1", Long.MAX_VALUE))
         .isTrue();
     assertThat(add(referral).referrals().all()).hasSize(2);

@@ -258,7 +258,7 @@ class JoinedReferralTest {
 
     assertThat(view.family().relatives()).hasSize(2).allMatch(FamilyMember::doNotContact);
     assertThat(
-            new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings())
+            WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings())
                 .hides(duplicate + "-1", Long.MAX_VALUE))
         .isTrue();
     assertThat(RetentionStatus.hold(Journal.of(view.history()))).isPresent();

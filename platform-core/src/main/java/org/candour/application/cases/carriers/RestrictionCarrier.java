@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.CaseLoader;
 import org.candour.application.common.store.CaseAccessProjection;
@@ -145,14 +146,15 @@ record RestrictionCarrier(ReferralSource in) {
     if (mayBeRelated.isEmpty()) {
       return false;
     }
-    Predicate<RestrictedWords> repeated = RestrictedWords.repeatedIn(entries);
     CaseLoader cases = in.data().cases();
+    Map<CaseRow, CaseIdentifiers> identifiers =
+        cases.identifiersOf(
+            sources.stream().filter(source -> mayBeRelated.contains(source.id())).toList());
+    Predicate<RestrictedWords> repeated =
+        RestrictedWords.repeatedIn(
+            entries, identifiers.values().stream().map(CaseIdentifiers::restricted).toList());
     boolean added = false;
-    for (var each :
-        cases
-            .identifiersOf(
-                sources.stream().filter(source -> mayBeRelated.contains(source.id())).toList())
-            .entrySet()) {
+    for (var each : identifiers.entrySet()) {
       CaseRow source = each.getKey();
       Optional<Ground> ground =
           repeated.test(each.getValue().restricted())
@@ -219,7 +221,7 @@ record RestrictionCarrier(ReferralSource in) {
   private RestrictedWords notRecorded(RestrictedWords address, Journal journal) {
     return address.notIn(
         String.join(
-            "\n", new WarnedAddresses(journal, in.data().history().meanings()).typed().values()));
+            "\n", WarnedAddresses.in(journal, in.data().history().meanings()).typed().values()));
   }
 
   /** Leaves out each sentence whose copy a person has lifted or allowed in this case. */

@@ -25,6 +25,7 @@ import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.family.FamilyFields;
+import org.candour.engine.matching.AddressMatcher;
 import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.protections.PersonMarks;
 import org.candour.engine.protections.ProtectionHistory;
@@ -113,15 +114,15 @@ record UnsafeAddressCarrier(ReferralSource in) {
     WarnedAddresses addresses = addressesIn(journal);
     Set<AnswerKey> carried = carriedIn(journal);
     List<String> lifted = liftedHouses(journal);
+    AddressMatcher matcher = new AddressMatcher();
     List<JournalEvent> events = new ArrayList<>();
     for (Map.Entry<AnswerKey, String> typed : addresses.typed().entrySet()) {
       String address = typed.getValue();
-      boolean wasLifted =
-          lifted.stream().anyMatch(house -> PlacePhrases.isSameHouse(house, address));
+      boolean wasLifted = lifted.stream().anyMatch(house -> matcher.isSameHouse(house, address));
       boolean released = addresses.isReleased(address);
       List<ProtectionCarried> sources =
           houses.stream()
-              .filter(house -> PlacePhrases.isSameHouse(house.address(), address))
+              .filter(house -> matcher.isSameHouse(house.address(), address))
               .filter(house -> !released || house.own() || isNew.test(house))
               .filter(
                   house ->
@@ -206,6 +207,6 @@ record UnsafeAddressCarrier(ReferralSource in) {
   }
 
   private WarnedAddresses addressesIn(Journal journal) {
-    return new WarnedAddresses(journal, in.data().history().meanings());
+    return WarnedAddresses.in(journal, in.data().history().meanings());
   }
 }

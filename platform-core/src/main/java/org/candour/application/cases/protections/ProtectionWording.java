@@ -30,7 +30,24 @@ import org.candour.engine.text.FrameworkNames;
 import org.candour.engine.validation.Journal;
 
 /** Says whom or what each of a case's protections is about, and what it does. */
-record ProtectionWording(RequestContext request, CaseView view) {
+final class ProtectionWording {
+  private final RequestContext request;
+  private final CaseView view;
+  private final Family family;
+  private final Family present;
+  private final Family everyone;
+  private final WarnedAddresses addresses;
+
+  ProtectionWording(RequestContext request, CaseView view) {
+    this.request = request;
+    this.view = view;
+    Journal journal = Journal.of(view.history());
+    family = view.family();
+    present = Family.of(journal, Instant.MAX);
+    everyone =
+        Family.includingRemoved(journal).withFacts(view.assessment().facts(), request.framework());
+    addresses = WarnedAddresses.in(journal, request.data().history().meanings());
+  }
 
   String subject(CaseProtection protection) {
     ProtectionKey key = protection.key();
@@ -63,7 +80,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
   }
 
   private String hiddenAddresses(String person) {
-    List<String> hidden = addresses().hiddenFor(person);
+    List<String> hidden = addresses.hiddenFor(person);
     return hidden.isEmpty()
         ? "Their address, and any text that repeats it."
         : hidden.stream()
@@ -79,7 +96,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
   List<ProtectionsView.Home> homes(List<WarnedAddresses.Home> hidden) {
     Map<String, Set<FamilyMember>> residents = new LinkedHashMap<>();
     for (WarnedAddresses.Home home : hidden) {
-      view.family()
+      family
           .member(home.resident())
           .ifPresent(
               member ->
@@ -110,10 +127,6 @@ record ProtectionWording(RequestContext request, CaseView view) {
         .collect(Collectors.joining());
   }
 
-  private WarnedAddresses addresses() {
-    return new WarnedAddresses(Journal.of(view.history()), request.data().history().meanings());
-  }
-
   static String hiddenFrom(ProtectionKey key) {
     return switch (key.type()) {
       case ADDRESS, HOUSE ->
@@ -130,13 +143,9 @@ record ProtectionWording(RequestContext request, CaseView view) {
 
   private String person(String member, JournalEvent setBy) {
     Journal journal = Journal.of(view.history());
-    Optional<String> name =
-        Family.includingRemoved(journal)
-            .withFacts(view.assessment().facts(), request.framework())
-            .member(member)
-            .map(FamilyMember::displayName);
+    Optional<String> name = everyone.member(member).map(FamilyMember::displayName);
     if (name.isPresent()) {
-      boolean removed = Family.of(journal, Instant.MAX).member(member).isEmpty();
+      boolean removed = present.member(member).isEmpty();
       return name.get() + (removed ? " (removed from the family)" : "");
     }
     return Contacts.of(journal, request.data().history().meanings())
@@ -159,7 +168,7 @@ record ProtectionWording(RequestContext request, CaseView view) {
   }
 
   private String house(ProtectionKey key) {
-    return addresses().typed().entrySet().stream()
+    return addresses.typed().entrySet().stream()
         .filter(address -> ProtectionKey.house(address.getKey()).equals(key))
         .map(Map.Entry::getValue)
         .findFirst()

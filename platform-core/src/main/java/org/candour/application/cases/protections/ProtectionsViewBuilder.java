@@ -43,12 +43,15 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
       return new ProtectionsView(opened.row().reference(), List.of());
     }
     CaseView view = new CaseViewBuilder(request).ofCase(opened);
+    ProtectionWording wording = new ProtectionWording(request, view);
     Function<ProtectionKey, List<DirectCopies.Copy>> copies =
         new DirectCopies(request).from(opened.row().id());
     return new ProtectionsView(
         opened.row().reference(),
         protections.all().stream()
-            .map(protection -> row(protections, protection, view, copies.apply(protection.key())))
+            .map(
+                protection ->
+                    row(protections, protection, view, wording, copies.apply(protection.key())))
             .toList());
   }
 
@@ -56,6 +59,7 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
       CaseProtections protections,
       CaseProtection protection,
       CaseView view,
+      ProtectionWording wording,
       List<DirectCopies.Copy> copies) {
     EntryMetadata set = protection.setBy().metadata();
     Map<String, ProtectionsView.Copy> open = new TreeMap<>();
@@ -69,7 +73,6 @@ record ProtectionsViewBuilder(RequestContext request, OpenedCase opened) {
         closed.add(reference);
       }
     }
-    ProtectionWording wording = new ProtectionWording(request, view);
     List<ProtectionsView.Home> homes = wording.homes(protections.homesOf(protection));
     return new ProtectionsView.Row(
         protection.key(),

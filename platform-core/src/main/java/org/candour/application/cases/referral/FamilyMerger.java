@@ -75,7 +75,7 @@ final class FamilyMerger {
     }
     assignIds();
     var addresses =
-        new WarnedAddresses(opened.caseFile().journal(), opened.caseFile().frameworks().meanings());
+        WarnedAddresses.in(opened.caseFile().journal(), opened.caseFile().frameworks().meanings());
     addPeople(
         addresses.hidesAny() || command.warnings().stream().anyMatch(ContactWarning::hidesAddress));
     addWarnings(command.warnings());

@@ -78,7 +78,7 @@ public record ProtectionRecorder(PartnershipData data) {
     for (Journal journal : List.of(before, after)) {
       List<Whereabouts> unsafe =
           WarnedAddresses.mayHideAny(journal)
-              ? new WarnedAddresses(journal, data.history().meanings()).all()
+              ? WarnedAddresses.in(journal, data.history().meanings()).all()
               : List.of();
       RestrictedContent restricted = RestrictedContent.in(withRecordOf(unsafe, journal));
       quotations.addAll(restricted.quotations());

@@ -1,6 +1,5 @@
 package org.candour.application.common.request;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PersonId;
@@ -9,6 +8,7 @@ import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
+import org.candour.engine.validation.Journal;
 
 /**
  * The protected words of a case whose source a person may read. An author is told of a match only
@@ -41,9 +41,9 @@ public record ReadableProtections(RequestContext request, PersonId person) {
     if (!visible.toDeclare().isEmpty()) {
       return RestrictedWords.NONE;
     }
-    // A copy, because a part of a journal is protected as the whole is.
+    // Alone, because a part of a journal is protected as the whole is.
     RestrictedWords seen =
-        RestrictedContent.in(List.copyOf(visible.journal())).exceptAddresses().words();
+        RestrictedContent.in(Journal.of(visible.journal()).alone()).exceptAddresses().words();
     // Someone who only typed an address must not learn that it is the hidden one.
     CaseVisibilityFilter filter =
         AccessEngine.visibility(loaded.caseFile(), loaded.assessment(), person);

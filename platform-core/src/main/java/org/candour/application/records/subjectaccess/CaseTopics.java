@@ -90,7 +90,7 @@ final class CaseTopics {
             .orElse(0);
 
     WarnedAddresses addresses =
-        new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+        WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings());
     this.hasWarnings = addresses.hasWarnings();
     this.hidesAddress = addresses.hidesAny();
     this.warned =

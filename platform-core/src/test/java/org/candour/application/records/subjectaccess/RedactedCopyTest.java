@@ -462,7 +462,7 @@ class RedactedCopyTest {
     Siblings neighbour = withResident(at, "Ivy Sloe", "5 Quince Lane, Oakby, OK1 2AB");
     Predicate<Siblings> isHidden =
         other ->
-            new WarnedAddresses(Journal.of(other.view().history()), Meanings.UNDECLARED)
+            WarnedAddresses.in(Journal.of(other.view().history()), Meanings.UNDECLARED)
                     .hides("relative-1", Long.MAX_VALUE)
                 && !other.view().withoutRestricted().history().toString().contains("Quince");
 
@@ -789,7 +789,7 @@ class RedactedCopyTest {
                 "relative-1", Families.details("name=Ros Orlebar;" + details));
     Predicate<Siblings> isHidden =
         other ->
-            new WarnedAddresses(Journal.of(other.view().history()), Meanings.UNDECLARED)
+            WarnedAddresses.in(Journal.of(other.view().history()), Meanings.UNDECLARED)
                 .hides("relative-1", Long.MAX_VALUE);
 
     earlier.execute(change.apply("born=1988-05-17"));

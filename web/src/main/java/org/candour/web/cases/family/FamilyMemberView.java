@@ -93,7 +93,7 @@ public record FamilyMemberView(
     return member.address().isPresent()
         && FamilyPermissions.canChange(view)
         && WarnedAddresses.mayHideAny(journal.whole())
-        && new WarnedAddresses(journal, view.frameworks().meanings())
+        && WarnedAddresses.in(journal, view.frameworks().meanings())
             .hides(member.id(), Long.MAX_VALUE);
   }
 

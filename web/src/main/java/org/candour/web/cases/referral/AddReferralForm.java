@@ -260,7 +260,7 @@ public record AddReferralForm(
     boolean warned =
         source.hidesAddress()
             || warnings(data).stream().anyMatch(ContactWarning::hidesAddress)
-            || new WarnedAddresses(Journal.of(target.history()), target.frameworks().meanings())
+            || WarnedAddresses.in(Journal.of(target.history()), target.frameworks().meanings())
                 .hidesAny();
     return sameAs(person, data)
         .map(

@@ -132,7 +132,7 @@ public record AgencyRequestPage(
   }
 
   private static String addressWarning(CaseView view) {
-    var addresses = new WarnedAddresses(Journal.of(view.history()), view.frameworks().meanings());
+    var addresses = WarnedAddresses.in(Journal.of(view.history()), view.frameworks().meanings());
     List<String> names =
         view.family().members().stream()
             .filter(member -> addresses.hides(member.id(), Long.MAX_VALUE))
