@@ -109,6 +109,15 @@ class PublicationTest {
   }
 
   @Test
+  void the_second_person_to_publish_a_draft_is_told_that_it_is_published() {
+    review.published();
+    long draft = review.release().status().live().orElseThrow().content().number();
+    var again = new PublicationCommand.PublishRelease(REVIEW, STEP, draft, true, "", Map.of());
+
+    assertThat(refusal(review.execute("sam", again))).contains("This has already been published.");
+  }
+
+  @Test
   void a_matter_such_as_an_annual_report_is_published_in_the_same_way() throws IOException {
     PublishingCase report = PublishingCase.matter(installation);
     report.published();

@@ -76,6 +76,20 @@ public record CaseCommandHandler(CommandContext context) {
     return context.openCase(opened.row().reference());
   }
 
+  /**
+   * The same for events that send something, which is sent once if it is asked for twice at once.
+   * The repeat succeeds, provided that the engine would accept it.
+   */
+  public RequestContext.OpenedCase appendOnce(
+      RequestContext.OpenedCase opened, List<JournalEvent> events) {
+    Journal entries = opened.journal().entries();
+    boolean repeated =
+        RepeatedCommand.matches(events, entries, context.now())
+            && ruling(opened.row(), opened.journal(), context.proposal(events).notBefore(entries))
+                instanceof Ruling.Admitted;
+    return repeated ? opened : appendAndReload(opened, events);
+  }
+
   public UpdatedCase append(RequestContext.OpenedCase opened, JournalEvent event) {
     return append(opened, List.of(event));
   }

@@ -302,6 +302,21 @@ class FactCheckTest {
   }
 
   @Test
+  void that_is_sent_twice_at_once_is_recorded_once() {
+    review.attachReport("Nia Alder was seven.");
+    done(send("mo", 1, "police", "school"));
+    int entries = review.view(mo, reference).history().size();
+
+    done(send("mo", 1, "police", "school"));
+    assertThat(review.view(mo, reference).history()).hasSize(entries);
+    assertThat(send("rae", 1, "police", "school")).isInstanceOf(Outcome.Refused.class);
+
+    review.waitDays(1);
+    done(send("mo", 1, "police", "school"));
+    assertThat(review.view(mo, reference).history()).hasSize(entries + 2);
+  }
+
+  @Test
   void takes_no_comments_from_someone_who_has_replied_in_another_capacity() {
     review.appoint(
         mo, new PersonId("pat"), "school", new WorksFor("school"), LocalDate.of(2026, 1, 1));

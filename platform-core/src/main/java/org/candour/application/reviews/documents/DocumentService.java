@@ -167,11 +167,16 @@ public record DocumentService(
     List<JournalEvent> events =
         new CommentEventMapper(context.caller(), document.factCheck()::ownAgency)
             .eventsFor(command);
+    boolean toAgencies =
+        command instanceof CommentCommand.ProposeFactCheck
+            || command instanceof CommentCommand.SendFactCheck;
+    CaseCommandHandler cases = new CaseCommandHandler(context);
     RequestContext.OpenedCase after =
-        new CaseCommandHandler(context).appendAndReload(opened, events);
+        toAgencies || command instanceof CommentCommand.CirculateDraft
+            ? cases.appendOnce(opened, events)
+            : cases.appendAndReload(opened, events);
     // Only a valid command gets this far, so the version is the latest and the caller manages it.
-    if (command instanceof CommentCommand.ProposeFactCheck
-        || command instanceof CommentCommand.SendFactCheck) {
+    if (toAgencies) {
       Optional<Reason> refusal =
           ReviewDocuments.of(
                   opened.assessment().review(command.review()).orElseThrow(),

@@ -182,6 +182,9 @@ public class PublicationService {
     ReleaseView release =
         now.release(command.review(), command.step()).orElseThrow(PublicationService::notFound);
     DraftSearch search = new DraftSearch(context.request(), opened, now, texts);
+    if (command instanceof PublicationCommand.PublishRelease publish) {
+      requireUnpublished(release.status(), publish.draft());
+    }
     if (checked.isPresent()) {
       requireUnchanged(release.status(), checked.get());
       release = search.searched(release);
@@ -212,6 +215,14 @@ public class PublicationService {
     return new PublicationViewBuilder(context.request(), context.openCase(opened.row().reference()))
         .build()
         .orElseThrow(PublicationService::notFound);
+  }
+
+  /** It comes before any other check, so that the loser of a race to publish learns the result. */
+  private static void requireUnpublished(ReleaseStatus status, long draft) {
+    if (status.live().filter(edition -> edition.content().number() == draft).isPresent()) {
+      throw RollbackException.refused(
+          Reason.integrity("draft", "This has already been published."));
+    }
   }
 
   /** The files that were read and copied count only if the draft has not changed since. */

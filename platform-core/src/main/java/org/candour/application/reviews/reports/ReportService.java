@@ -155,14 +155,18 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
           if (command instanceof ReportCommand.SignOffReport && before.canSignOff()) {
             events.addAll(new ReportAdoption(context, opened, before).events());
           }
+          boolean sends =
+              command instanceof ReportCommand.SubmitReport
+                  || command instanceof ReportCommand.RedirectReport;
+          CaseCommandHandler cases = new CaseCommandHandler(context);
           ReportView after =
               require(
                   context.request(),
-                  new CaseCommandHandler(context).appendAndReload(opened, events),
+                  sends && !before.outdated()
+                      ? cases.appendOnce(opened, events)
+                      : cases.appendAndReload(opened, events),
                   command.review());
-          if (command instanceof ReportCommand.SubmitReport
-              || command instanceof ReportCommand.RedirectReport
-              || command instanceof ReportCommand.SignOffReport) {
+          if (sends || command instanceof ReportCommand.SignOffReport) {
             requirePrintable(after);
           }
           return after;

@@ -347,6 +347,19 @@ class ReportServiceTest {
   }
 
   @Test
+  void that_is_sent_twice_at_once_is_submitted_once(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportCommand submit = new ReportCommand.SubmitReport(REVIEW, Optional.empty());
+    long first = at.submit();
+
+    assertThat(done(at.execute("manager", submit)).submission()).contains(first);
+    assertThat(refusal(at.execute("nurse", submit))).containsExactly(Reason.Kind.AUTHORITY);
+
+    addRelative(at, "Sam Reed", "father");
+    assertThat(done(at.execute("manager", submit)).submission().orElseThrow()).isGreaterThan(first);
+  }
+
+  @Test
   void is_signed_off_by_the_chair_alone_and_stays_so_until_its_text_changes(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     db.giveAddress("director");
