@@ -10,7 +10,8 @@ import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.document.write.xlsx.SpreadsheetDownload;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
 /** Downloads a blank list of people to fill in and import. */
@@ -19,7 +20,7 @@ public class PeopleWorkbookDownload extends AbstractController {
   @Inject PeopleService peopleService;
 
   @GET
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response download() {
     PeopleView view =
         found(peopleService.view(user(), Optional.empty()).filter(PeopleView::manages));

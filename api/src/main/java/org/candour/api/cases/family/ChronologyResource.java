@@ -10,6 +10,8 @@ import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.common.store.ReadKind;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** REST endpoint for the merged chronology of a case. */
 @Path("partnerships/{partnership}/cases/{reference}/chronology")
@@ -30,8 +32,8 @@ public class ChronologyResource extends AbstractResource {
 
   @GET
   @Path("excel")
-  @Heavy
   @Produces(MediaType.WILDCARD)
+  @RateLimited(RateLimit.EXPORT)
   public Response excel() {
     return DownloadResponses.workbook(ChronologyDocuments.of(openCase(ReadKind.PAPER)).workbook());
   }

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.StreamSupport;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.rule.Reason;
@@ -33,7 +32,6 @@ public final class JsonRequest {
   public static final int MAX_NARRATIVE_LENGTH = FieldKind.LONGEST_NARRATIVE;
 
   private static final int MAX_ID_LENGTH = 200;
-  private static final int MAX_LIST_SIZE = 100;
 
   private final ObjectNode sent;
   private final String path;
@@ -204,10 +202,8 @@ public final class JsonRequest {
   /** Like {@link #texts(String)}, for strings that may be longer than an id. */
   public Set<String> texts(String name, int maxLength) {
     Set<String> texts = new LinkedHashSet<>();
-    for (JsonNode node : list(name)) {
-      if (texts.size() == MAX_LIST_SIZE) {
-        addError(name, "has too many items.", "Send at most " + MAX_LIST_SIZE + ".");
-      } else if (!node.isTextual() || node.textValue().isBlank()) {
+    for (JsonNode node : list(name, ListLimits.STRINGS)) {
+      if (!node.isTextual() || node.textValue().isBlank()) {
         addError(name, "must contain only strings.", "Send a list such as [\"one\", \"two\"].");
       } else if (node.textValue().length() > maxLength) {
         addError(name, "contains a string that is too long.", atMost(maxLength));
@@ -226,7 +222,7 @@ public final class JsonRequest {
   /** Reads a list of objects with the given function. Returns an empty list if it is omitted. */
   public <T> List<T> objects(String name, Function<JsonRequest, T> reading) {
     List<T> read = new ArrayList<>();
-    for (JsonNode node : list(name)) {
+    for (JsonNode node : list(name, ListLimits.ofObjects(name))) {
       if (node instanceof ObjectNode object) {
         JsonRequest json = new JsonRequest(object, path + name + "[" + read.size() + "].", errors);
         read.add(reading.apply(json));
@@ -267,7 +263,9 @@ public final class JsonRequest {
       return Map.of();
     }
     Map<String, JsonNode> map = new LinkedHashMap<>();
-    field.ifPresent(node -> node.properties().forEach(e -> map.put(e.getKey(), e.getValue())));
+    field
+        .filter(node -> fits(name, node, ListLimits.MEMBERS))
+        .ifPresent(node -> node.properties().forEach(e -> map.put(e.getKey(), e.getValue())));
     return map;
   }
 
@@ -318,15 +316,22 @@ public final class JsonRequest {
     }
   }
 
-  private Iterable<JsonNode> list(String name) {
+  private Iterable<JsonNode> list(String name, int most) {
     Optional<JsonNode> field = read(name);
     if (field.isPresent() && !field.get().isArray()) {
       addError(name, "must be a list.", "Put it in square brackets.");
       return List.of();
     }
-    return field
-        .<Iterable<JsonNode>>map(n -> StreamSupport.stream(n.spliterator(), false).toList())
-        .orElse(List.of());
+    return field.filter(list -> fits(name, list, most)).stream()
+        .flatMap(JsonNode::valueStream)
+        .toList();
+  }
+
+  private boolean fits(String name, JsonNode items, int most) {
+    if (items.size() > most) {
+      addError(name, "has too many items.", "Send at most " + most + ".");
+    }
+    return items.size() <= most;
   }
 
   /** Reads an optional string exactly as sent, such as the source of a policy. */

@@ -7,10 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.api.common.json.ListLimits;
 
 /**
  * Builds the OpenAPI specification from the source file of each area and from the response records.
@@ -41,6 +44,8 @@ public final class OpenApiAssembler {
       }
     }
     RecordSchemas.expand(document.withObject("/components/schemas"));
+    Set<String> followed = new HashSet<>();
+    document.findValues("requestBody").forEach(body -> addListLimits("", body, document, followed));
     return document;
   }
 
@@ -98,6 +103,28 @@ public final class OpenApiAssembler {
       operation.withObject("/responses/200/headers/Link").put("$ref", "#/components/headers/Link");
     }
     parameters.addObject().put("$ref", "#/components/parameters/apiVersion");
+  }
+
+  /** A list in a request has the limit that is enforced, unless it declares a lower one. */
+  private static void addListLimits(
+      String field, JsonNode node, JsonNode document, Set<String> followed) {
+    if (node.path("$ref").isTextual() && followed.add(node.path("$ref").asText())) {
+      addListLimits(field, resolve(node, document), document, followed);
+    }
+    if (node.path("type").asText().equals("array") && !node.has("maxItems")) {
+      boolean ofStrings =
+          resolve(node.path("items"), document).path("type").asText().equals("string");
+      ((ObjectNode) node)
+          .put("maxItems", ofStrings ? ListLimits.STRINGS : ListLimits.ofObjects(field));
+    }
+    node.forEachEntry((name, part) -> addListLimits(name, part, document, followed));
+    if (node.isArray()) {
+      node.forEach(part -> addListLimits(field, part, document, followed));
+    }
+  }
+
+  private static JsonNode resolve(JsonNode schema, JsonNode document) {
+    return schema.has("$ref") ? document.at(schema.path("$ref").asText().substring(1)) : schema;
   }
 
   private static JsonNode sharedResponse(String name) {

@@ -38,6 +38,7 @@ public class ClosuresResource extends AbstractResource {
   /** Closes a day or a period. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.COMPARISON)
   public Response close(JsonRequest json) {
     return execute(readCloseCommand(json), json);
   }
@@ -83,6 +84,7 @@ public class ClosuresResource extends AbstractResource {
   @Path("{place}/answer")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVES)
+  @RateLimited(RateLimit.COMPARISON)
   public Response answerPending(@PathParam("place") long sequence, JsonRequest json) {
     return execute(
         new CalendarCommand.DecideCalendarChange(

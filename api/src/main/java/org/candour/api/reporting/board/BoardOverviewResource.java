@@ -20,7 +20,6 @@ import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,7 @@ public class BoardOverviewResource extends AbstractResource {
   @GET
   @Path("word")
   @Produces(MediaType.WILDCARD)
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response word(
       @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
     return DownloadResponses.word(paper(year, purpose));
@@ -55,7 +54,7 @@ public class BoardOverviewResource extends AbstractResource {
   @GET
   @Path("pdf")
   @Produces(MediaType.WILDCARD)
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response pdf(
       @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
     return DownloadResponses.pdf(paper(year, purpose));
@@ -65,7 +64,7 @@ public class BoardOverviewResource extends AbstractResource {
   @Path("paper")
   @Consumes(MediaType.APPLICATION_JSON)
   @Produces(MediaType.WILDCARD)
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response withChairText(JsonRequest json) {
     TenantUser user = caller().user();
     String text = json.optionalNarrative(BoardOverviewService.CHAIR_TEXT).orElse("");

@@ -23,7 +23,6 @@ import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 
@@ -69,7 +68,7 @@ public class OutcomesResource extends AbstractResource {
   @GET
   @Path("word")
   @Produces(MediaType.WILDCARD)
-  @Heavy
+  @RateLimited(RateLimit.COMPARISON)
   public Response word(@QueryParam("type") @DefaultValue("") String type) {
     return DownloadResponses.word(paper(type));
   }
@@ -77,7 +76,7 @@ public class OutcomesResource extends AbstractResource {
   @GET
   @Path("pdf")
   @Produces(MediaType.WILDCARD)
-  @Heavy
+  @RateLimited(RateLimit.COMPARISON)
   public Response pdf(@QueryParam("type") @DefaultValue("") String type) {
     return DownloadResponses.pdf(paper(type));
   }

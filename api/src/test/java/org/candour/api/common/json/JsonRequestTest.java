@@ -121,7 +121,7 @@ class JsonRequestTest {
     @Test
     void it_names_the_first_fifty_and_stops() {
       assertEquals(49, errorsOf(49).size());
-      List<Reason> all = assertTimeout(Duration.ofSeconds(10), () -> errorsOf(24_000));
+      List<Reason> all = assertTimeout(Duration.ofSeconds(10), () -> errorsOf(ListLimits.MEMBERS));
       assertEquals(InvalidRequestException.MAX_ERRORS, all.size());
       assertEquals(Optional.of("facts.no-such-fact-49"), all.get(49).field());
     }

@@ -7,6 +7,8 @@ import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.common.store.ReadKind;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
 /** Downloads the merged chronology. */
@@ -22,7 +24,7 @@ public class MergedChronologyDownload extends AbstractController {
 
   @GET
   @Path("excel")
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response excel() {
     return DownloadResponses.workbook(open().workbook());
   }

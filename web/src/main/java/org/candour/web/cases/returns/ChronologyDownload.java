@@ -12,7 +12,8 @@ import org.candour.application.cases.returns.ReturnView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
@@ -23,7 +24,7 @@ public class ChronologyDownload extends AbstractController {
   @Inject ReturnService returnService;
 
   @GET
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response workbook() {
     ReturnView view =
         found(returnService.view(user(), new ReturnLocator(reference, review, step, agency)));

@@ -6,7 +6,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.store.ReadKind;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
@@ -16,7 +17,7 @@ import org.candour.web.common.PageResponses;
 public class SentChronologyDownload extends AbstractController {
 
   @GET
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response workbook(@PathParam("place") long sequence) {
     CaseView view = openCase(ReadKind.HISTORY).withoutRestricted();
     return SentChronology.at(view, sequence)

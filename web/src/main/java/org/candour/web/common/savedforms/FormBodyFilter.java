@@ -19,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.candour.http.BodySizeLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ public class FormBodyFilter implements ContainerRequestFilter {
 
   private static final int DEFAULT_MAX_BYTES = 64 * 1024;
 
+  /** Bounds every list in a form. The longest is a tick for each row of a chronology. */
+  private static final int MAX_FIELDS = 20_000;
+
   @Context @Nullable ResourceInfo resource;
 
   @Override
@@ -63,6 +67,13 @@ public class FormBodyFilter implements ContainerRequestFilter {
     }
     request.setEntityStream(new ByteArrayInputStream(form));
     request.setProperty(SENT, form);
+    requireFewEnoughFields(form);
+  }
+
+  static void requireFewEnoughFields(byte[] form) {
+    if (IntStream.range(0, form.length).filter(at -> form[at] == '&').count() >= MAX_FIELDS) {
+      throw new ClientErrorException(Response.Status.REQUEST_ENTITY_TOO_LARGE);
+    }
   }
 
   /** Returns the values of this request's form that look like free text. */

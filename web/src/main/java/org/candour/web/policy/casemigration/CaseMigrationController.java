@@ -19,6 +19,8 @@ import org.candour.application.policy.casemigration.CaseMigrationService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.proof.ByteString;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
@@ -59,6 +61,7 @@ public class CaseMigrationController extends AbstractPageController {
   }
 
   @POST
+  @RateLimited(RateLimit.TRIAL)
   public Response act(FormData formData) {
     Caller caller = caller();
     VersionView view = version(caller);

@@ -12,6 +12,8 @@ import org.candour.application.policy.DraftView;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.config.FrameworkReader;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.proof.ByteString;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
@@ -62,6 +64,7 @@ public class DraftDryRunController extends AbstractPageController {
   }
 
   @POST
+  @RateLimited(RateLimit.TRIAL)
   public Response act(FormData sent) {
     Caller caller = caller();
     DraftView draft = draft(caller);

@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
@@ -23,7 +22,7 @@ public class BoardPaperDownload extends AbstractController {
 
   @GET
   @Path("word")
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response word(
       @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
     return DownloadResponses.word(paper(year, purpose));
@@ -31,7 +30,7 @@ public class BoardPaperDownload extends AbstractController {
 
   @GET
   @Path("pdf")
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response pdf(
       @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
     return DownloadResponses.pdf(paper(year, purpose));

@@ -7,7 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.board.BoardOverviewService;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractPageController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -38,7 +39,7 @@ public class ChairTextController extends AbstractPageController {
 
   /** Shows why the download refused a text. */
   @POST
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response refused(FormData data) {
     FormFlow flow = flow();
     return flow.submit(

@@ -10,7 +10,8 @@ import org.candour.application.common.command.Outcome;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -29,7 +30,7 @@ public class ChairTextDownload extends AbstractController {
 
   /** A refused text is posted on to its form, which shows it with the reason. */
   @POST
-  @Heavy
+  @RateLimited(RateLimit.EXPORT)
   public Response download(FormData data) {
 
     URI form = URI.create(formUrl());

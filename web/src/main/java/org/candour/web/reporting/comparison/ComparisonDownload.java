@@ -4,7 +4,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import org.candour.http.DownloadResponses;
-import org.candour.http.Heavy;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 
 /** Downloads the comparison as a paper or spreadsheet. */
 @Path("scrutiny/paper")
@@ -12,21 +13,21 @@ public class ComparisonDownload extends AbstractComparisonController {
 
   @GET
   @Path("word")
-  @Heavy
+  @RateLimited(RateLimit.COMPARISON)
   public Response word() {
     return DownloadResponses.word(ofAllPartnerships().toPaper());
   }
 
   @GET
   @Path("pdf")
-  @Heavy
+  @RateLimited(RateLimit.COMPARISON)
   public Response pdf() {
     return DownloadResponses.pdf(ofAllPartnerships().toPaper());
   }
 
   @GET
   @Path("spreadsheet")
-  @Heavy
+  @RateLimited(RateLimit.COMPARISON)
   public Response spreadsheet() {
     return DownloadResponses.workbook(ofAllPartnerships().toSpreadsheet(chosenMeasure()));
   }

@@ -8,6 +8,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import org.candour.application.reviews.actions.ActionService;
 import org.candour.http.DownloadResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
 import org.candour.web.common.AbstractController;
 
 /** Downloads the actions across all cases as a spreadsheet. */
@@ -16,6 +18,7 @@ public class ActionsDownload extends AbstractController {
   @Inject ActionService actionService;
 
   @GET
+  @RateLimited(RateLimit.EXPORT)
   public Response sheet(
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("type") @DefaultValue("") String type,
