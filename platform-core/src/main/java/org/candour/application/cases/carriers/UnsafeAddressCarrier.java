@@ -26,7 +26,6 @@ import org.candour.domain.journal.ProtectionEvent.Whereabouts;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.matching.AddressMatcher;
-import org.candour.engine.matching.PlacePhrases;
 import org.candour.engine.protections.PersonMarks;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.WarnedAddresses;
