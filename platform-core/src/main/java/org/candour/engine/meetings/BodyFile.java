@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.FrameworkHistory;
@@ -97,25 +99,44 @@ public record BodyFile(
 
   /** Whether an item of a case has been taken off its agenda. */
   public boolean isRemoved(String item) {
-    return journal
-        .active()
+    return about(item).stream()
         .anyMatch(
             known ->
-                known.event() instanceof AgendaEvent.ItemRemoved removed
-                    && removed.item().equals(item)
+                known.event() instanceof AgendaEvent.ItemRemoved
                     && !known.entry().metadata().recorded().isAfter(agendasAsAt));
   }
 
   /** Returns the entry that concluded or deferred an item of a case. */
   public Optional<KnownEntry> conclusion(String item) {
-    return journal
-        .active()
+    return about(item).stream()
         .filter(
             known ->
-                (known.event() instanceof ItemConcluded done && done.item().equals(item))
-                    || (known.event() instanceof AgendaEvent.ItemDeferred deferred
-                        && deferred.item().equals(item)))
+                known.event() instanceof ItemConcluded
+                    || known.event() instanceof AgendaEvent.ItemDeferred)
         .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the active entries about one item, in order. */
+  List<KnownEntry> about(String item) {
+    return journal.derive(ByItem.class, ByItem::of).entries().getOrDefault(item, List.of());
+  }
+
+  /** Returns their events of one kind. */
+  public <E extends AgendaEvent> Stream<E> about(String item, Class<E> kind) {
+    return about(item).stream().map(KnownEntry::event).filter(kind::isInstance).map(kind::cast);
+  }
+
+  /** Saves searching all the body's meetings for each item of one. */
+  private record ByItem(Map<String, List<KnownEntry>> entries) {
+    static ByItem of(Journal journal) {
+      return new ByItem(
+          journal
+              .activeEntries(AgendaEvent.class)
+              .collect(
+                  Collectors.groupingBy(
+                      known -> ((AgendaEvent) known.event()).item(),
+                      Collectors.toUnmodifiableList())));
+    }
   }
 
   /** Returns a copy with an entry appended. */

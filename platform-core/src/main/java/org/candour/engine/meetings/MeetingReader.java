@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.ChairTurn;
@@ -49,22 +50,36 @@ import org.candour.engine.validation.KnownEntry;
 public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   public Optional<MeetingStatus> read(String meeting) {
+    return called(meeting).flatMap(this::read);
+  }
+
+  /** Reads one item as {@link #read(String)} would, without the cost of all the others. */
+  Optional<ItemStanding> readItem(String meeting, String item) {
+    return called(meeting)
+        .filter(
+            called ->
+                bodyFile
+                    .frameworks()
+                    .on(called.startsAt().day())
+                    .flatMap(f -> f.body(bodyFile.body()))
+                    .isPresent())
+        .flatMap(called -> item(called, item, Presence.of(meeting, bodyFile.journal(), at)));
+  }
+
+  private Optional<MeetingCalled> called(String meeting) {
     return bodyFile
         .journal()
         .active(MeetingCalled.class)
         .filter(called -> called.meeting().equals(meeting))
         .findFirst()
-        .flatMap(called -> read(moved(called, bodyFile.journal())));
+        .map(called -> moved(called, bodyFile.journal()));
   }
 
   /** Returns what an item's quorum would be if these people were present. */
   Optional<QuorumVerdict> quorumWith(
       MeetingStatus meeting, String item, List<AttendanceEvent.Arrived> present) {
     MeetingCalled called = new MeetingCalled(meeting.meeting(), meeting.startsAt(), meeting.mode());
-    return listed(called).stream()
-        .filter(listed -> listed.item().equals(item))
-        .findFirst()
-        .flatMap(listed -> item(called, listed, new Presence(present, List.of(), Optional.empty())))
+    return item(called, item, new Presence(present, List.of(), Optional.empty()))
         .map(ItemStanding::quorum);
   }
 
@@ -134,7 +149,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   private MeetingStatus read(MeetingCalled called, Framework framework, Body body) {
     Presence presence = Presence.of(called.meeting(), bodyFile.journal(), at);
-    List<ItemListed> listed = listed(called);
+    List<ItemListed> listed = listed(called, bodyFile.journal().active(ItemListed.class));
     List<Facts> cases = listed.stream().map(i -> summary(i).facts()).distinct().toList();
     MeetingSeats seats = seats(called, framework, body);
     return new MeetingStatus(
@@ -156,10 +171,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** An item that was heard stays on the agenda, whatever becomes of its review. */
-  private List<ItemListed> listed(MeetingCalled called) {
-    return bodyFile
-        .journal()
-        .active(ItemListed.class)
+  private List<ItemListed> listed(MeetingCalled called, Stream<ItemListed> among) {
+    return among
         .filter(item -> item.meeting().equals(called.meeting()) && !bodyFile.isRemoved(item.item()))
         .filter(
             item ->
@@ -175,6 +188,12 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   }
 
   /** Quorum, chair and votes follow the framework version of the item's review. */
+  private Optional<ItemStanding> item(MeetingCalled called, String id, Presence presence) {
+    return listed(called, bodyFile.about(id, ItemListed.class)).stream()
+        .findFirst()
+        .flatMap(listed -> item(called, listed, presence));
+  }
+
   private Optional<ItemStanding> item(MeetingCalled called, ItemListed listed, Presence presence) {
     int version = summary(listed).versions().getOrDefault(listed.review(), 0);
     return bodyFile
@@ -247,16 +266,11 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** Returns an item's current invitees, in the order invited. */
   private List<PersonId> invited(ItemListed listed) {
     Set<PersonId> invited = new LinkedHashSet<>();
-    for (KnownEntry entry : bodyFile.journal().known()) {
-      if (!entry.isActive()) {
-        continue;
-      }
-      if (entry.event() instanceof InvitedToItem otherInvited
-          && otherInvited.item().equals(listed.item())) {
-        invited.add(otherInvited.person());
-      } else if (entry.event() instanceof InvitationEnded invitationEnded
-          && invitationEnded.item().equals(listed.item())) {
-        invited.remove(invitationEnded.person());
+    for (KnownEntry entry : bodyFile.about(listed.item())) {
+      if (entry.event() instanceof InvitedToItem invitation) {
+        invited.add(invitation.person());
+      } else if (entry.event() instanceof InvitationEnded ended) {
+        invited.remove(ended.person());
       }
     }
     return List.copyOf(invited);
@@ -274,9 +288,8 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** An interest applies to the whole of one item at one meeting, whenever it was declared. */
   private Set<PersonId> interests(ItemListed listed) {
     return bodyFile
-        .journal()
-        .active(InterestDeclared.class)
-        .filter(i -> i.meeting().equals(listed.meeting()) && i.item().equals(listed.item()))
+        .about(listed.item(), InterestDeclared.class)
+        .filter(i -> i.meeting().equals(listed.meeting()))
         .map(InterestDeclared::person)
         .collect(Collectors.toUnmodifiableSet());
   }

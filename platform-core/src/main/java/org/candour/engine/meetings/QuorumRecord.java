@@ -37,8 +37,7 @@ public record QuorumRecord(BodyFile bodyFile, MeetingStatus meeting) {
 
   public QuorumVerdict verdict(MeetingStatus.ItemStanding item) {
     return new MeetingReader(bodyFile, timeOf(bodyFile.conclusion(item.item())))
-        .read(meeting.meeting())
-        .flatMap(then -> then.item(item.item()))
+        .readItem(meeting.meeting(), item.item())
         .orElse(item)
         .quorum();
   }

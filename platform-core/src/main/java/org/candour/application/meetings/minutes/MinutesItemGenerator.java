@@ -74,11 +74,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
             .conflicted(
                 of.meeting().meeting(), item.caseId(), of.bodyFile().conclusion(item.item()));
     return Stream.concat(
-        of.bodyFile()
-            .journal()
-            .active(InterestDeclared.class)
-            .filter(interest -> interest.item().equals(item.item()))
-            .map(InterestDeclared::person),
+        of.bodyFile().about(item.item(), InterestDeclared.class).map(InterestDeclared::person),
         of.attended().stream().map(Attendee::person).filter(kept::contains));
   }
 
