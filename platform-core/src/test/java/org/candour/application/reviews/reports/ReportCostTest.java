@@ -13,12 +13,18 @@ import org.candour.application.DecidedCase;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.CaseChronology;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.OrganisationDetails;
 import org.candour.application.common.command.ProgressCommand;
+import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Allocation;
+import org.candour.engine.Northshire;
 import org.candour.engine.PathwayFixtures;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
@@ -40,6 +46,18 @@ class ReportCostTest {
     assertThat(cost(at) - without).isLessThan(20 * reading);
   }
 
+  @Test
+  void rises_by_the_same_amount_for_each_agency(TestStore db) {
+    listOrganisations(db, 14);
+    ReportFixture at = fixture(db);
+    long two = costWithMore(at, 0, 2);
+    long six = costWithMore(at, 2, 6);
+    long fourteen = costWithMore(at, 6, 14);
+
+    assertThat(at.paper("manager").toString()).contains("Seen by org-1.", "Seen by org-14.");
+    assertThat((fourteen - six) / 8).isLessThan((six - two) / 4 * 5 / 4);
+  }
+
   private static ReportFixture fixture(TestStore db) {
     return new ReportFixture(
         DecidedCase.on(db),
@@ -47,8 +65,37 @@ class ReportCostTest {
             PathwayFixtures.withChronologyColumns(Map.of()), List.of("summary", "events")));
   }
 
+  private static void listOrganisations(TestStore db, int count) {
+    db.appointFirst(
+        db.cache(Northshire.FIRST),
+        () -> TestStore.NOW,
+        "Ann Carter",
+        Commands.appoint(
+            new PersonId("ann"),
+            "council",
+            new HoldsPost("manager"),
+            LondonTime.dayOf(TestStore.NOW)));
+    for (int number = 1; number <= count; number++) {
+      var details =
+          new OrganisationDetails(
+              "schools", "School " + number, "", Optional.empty(), Optional.empty());
+      var add = new OrganisationCommand.AddOrganisation(details, Optional.empty(), false);
+      done(
+          db.casework(() -> TestStore.NOW)
+              .organisations()
+              .execute(db.user("ann"), add, CommandOptions.now()));
+    }
+  }
+
   private static long cost(ReportFixture at) {
     return Allocation.of(() -> at.view("manager"));
+  }
+
+  private static long costWithMore(ReportFixture at, int before, int after) {
+    for (int number = before + 1; number <= after; number++) {
+      sendReturn(at, "org-" + number, 1);
+    }
+    return cost(at);
   }
 
   private static void sendReturn(ReportFixture at, String agency, int rows) {
