@@ -48,6 +48,11 @@ public record SkipReason(Step step) {
     return step.owner() instanceof Owner.ByAgency ? "Request agency returns" : step.taskName();
   }
 
+  /** Returns what a paper prints beside the reason, in place of the question. */
+  public String label() {
+    return "Not needed: " + work();
+  }
+
   public Field field() {
     return Field.ofPersonal(key(), "Why was “" + work() + "” not needed?", FieldKind.NARRATIVE);
   }

@@ -99,11 +99,12 @@ record DecisionEntryFormatter(CaseNames names) {
     return adopting(circumstances(disagreementSettled), disagreementSettled.adopts());
   }
 
-  /** Describes a decision's meeting, and any work that it skipped. */
+  /** Describes a decision's meeting, and any work that it skipped without saying why. */
   private List<String> circumstances(DecisionEvent event) {
     List<String> sentences = new ArrayList<>(sitting(event, event.basedOnSitting()));
     List<String> skipped =
         event.skipped().stream()
+            .filter(id -> !event.answers().containsKey(SkipReason.keyOf(id)))
             .flatMap(id -> names.findStep(event.review(), id).stream())
             .map(step -> "“" + new SkipReason(step).work() + "”")
             .toList();

@@ -1,6 +1,7 @@
 package org.candour.application.meetings.minutes;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.ReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.quorum.QuorumVerdict;
 import org.candour.domain.quorum.vote.Ballot;
@@ -237,17 +239,20 @@ record CaseMinutes(
     }
     CaseView view = minuted.view();
     int version = entry.metadata().framework();
-    Map<String, String> own =
+    Optional<ReviewType> type =
         view.assessment()
             .review(minuted.item().review())
             .flatMap(
                 review ->
                     view.frameworks()
                         .version(version)
-                        .flatMap(policy -> policy.pathway(review.type().id())))
-            .flatMap(ReviewType::report)
-            .map(ReportTemplate::labels)
-            .orElse(Map.of());
+                        .flatMap(policy -> policy.pathway(review.type().id())));
+    Map<String, String> own =
+        new HashMap<>(
+            type.flatMap(ReviewType::report).map(ReportTemplate::labels).orElse(Map.of()));
+    type.map(SkipReason::of)
+        .orElse(List.of())
+        .forEach(reason -> own.put(reason.key(), reason.label()));
     return AnswerLayout.plain(
             DeclaredMeanings.asAt(view.frameworks(), version), RestrictedWords.NONE, own)
         ::label;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
-import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.engine.validation.Journal;
@@ -41,6 +41,29 @@ class CaseMinutesTest {
         .contains("What are the reasons for this decision?", "Is a national review needed");
   }
 
+  @Test
+  void say_that_work_was_not_needed_if_the_decision_says_why_and_otherwise_that_it_was_not_done() {
+    CasePageFixture fixture = CasePageFixture.withStep("mk-together", "strategy-minutes");
+    String decision =
+        fixture.type.step("strategy-minutes").orElseThrow().guard().neededUntil().orElseThrow();
+    Map<String, Value> answers =
+        Map.of(SkipReason.keyOf("strategy-minutes"), new Value.Text("No meeting was held."));
+    DecisionEvent.DecisionMade made =
+        new DecisionEvent.DecisionMade(
+            "review-1", decision, "none", answers, Optional.empty(), Optional.empty());
+
+    assertThat(minutes(fixture, made.skipping(List.of("strategy-minutes")), MinutesLayout.CURRENT))
+        .containsSubsequence(
+            "Not needed: Obtain the strategy meeting minutes", "No meeting was held.")
+        .doesNotContain("Work not recorded", "?");
+    assertThat(
+            minutes(
+                fixture,
+                made.skipping(List.of("strategy-minutes", "agency-information")),
+                MinutesLayout.CURRENT))
+        .contains("Work not recorded before the decision: “Request agency returns”.");
+  }
+
   private static String minutes(String step) {
     return minutes(PlanFixture.proposed(), step, "signed-off", Map.of(), MinutesLayout.CURRENT);
   }
@@ -51,17 +74,23 @@ class CaseMinutesTest {
       String option,
       Map<String, Value> answers,
       MinutesLayout layout) {
+    return minutes(
+        fixture,
+        new DecisionEvent.DecisionMade(
+            "review-1", step, option, answers, Optional.empty(), Optional.empty()),
+        layout);
+  }
+
+  private static String minutes(
+      CasePageFixture fixture, DecisionEvent.DecisionMade agreed, MinutesLayout layout) {
     ItemStanding item =
         fixture
-            .meeting((Step.Decision) fixture.type.step(step).orElseThrow())
+            .meeting((Step.Decision) fixture.type.step(agreed.step()).orElseThrow())
             .status()
             .items()
             .get(0);
     CaseView view = fixture.view();
     KnownEntry last = Journal.of(view.history()).known().get(view.history().size() - 1);
-    JournalEvent agreed =
-        new DecisionEvent.DecisionMade(
-            "review-1", step, option, answers, Optional.empty(), Optional.empty());
     KnownEntry decision =
         new KnownEntry(last.entry().withEvent(agreed), agreed, last.happened(), false, false);
     MinutedCase minuted = new MinutedCase(item, view, List.of(), List.of(decision), List.of());
