@@ -57,11 +57,24 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
   private List<NarrativePart> text() {
     Map<ReviewAnswer, String> drafted = material.texts().subheadings(section.template());
     List<NarrativePart> parts = new ArrayList<>();
-    for (SourcedText text : material.copies().read(section.boxes().text().asMarkdown(), drafted)) {
+    for (SourcedText text : read(section.boxes().text().asMarkdown(), drafted)) {
       parts.add(
           part(text.source().filter(answer -> !text.quoted()).map(ReviewAnswer::field), text));
     }
     return parts;
+  }
+
+  /** A statement about the present can be replaced altogether, and is then marked as updated. */
+  private List<SourcedText> read(String markdown, Map<ReviewAnswer, String> drafted) {
+    return material
+        .copies()
+        .read(
+            markdown,
+            drafted,
+            answer ->
+                !material.isPlain()
+                    || answer.isAboutPresent()
+                    || material.layout().isAboutThePresent(answer.field()));
   }
 
   private List<NarrativePart> answers() {
@@ -81,7 +94,7 @@ record NarrativeReader(ReportMaterial material, ReportSection section) {
               .findFirst();
       Map<ReviewAnswer, String> sources = new LinkedHashMap<>(drafted);
       sources.keySet().removeIf(answer -> !question.sources().contains(answer.field().id()));
-      for (SourcedText text : material.copies().read(section.shownAnswer(question), sources)) {
+      for (SourcedText text : read(section.shownAnswer(question), sources)) {
         parts.add(
             part(
                 text.source().map(ReviewAnswer::field).filter(this::isAccount).or(() -> field),

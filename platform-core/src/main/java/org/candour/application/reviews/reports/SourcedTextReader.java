@@ -1,15 +1,19 @@
 package org.candour.application.reviews.reports;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.common.sections.Markdown;
 import org.candour.domain.pathway.ReportTemplate;
@@ -25,6 +29,9 @@ final class SourcedTextReader {
   private static final Pattern BREAK = Pattern.compile("\\n\\s*\\n|\\n(?=## )");
   private static final Pattern NOT_A_LETTER = Pattern.compile("[^\\p{L}\\p{N}]");
   private static final String SUBHEADING = "## ";
+
+  /** The fewest words in a row that a changed copy has in common with its source. */
+  private static final int KEPT_WORDS = 4;
 
   /** An answer as it would be copied: its first paragraph has no prefix. */
   private record Copy(ReviewAnswer answer, List<String> prefixes, List<String> paragraphs) {
@@ -55,6 +62,16 @@ final class SourcedTextReader {
    * @param expected the answers that it was drafted from, each with its drafted subheading
    */
   List<SourcedText> read(String markdown, Map<ReviewAnswer, String> expected) {
+    return read(markdown, expected, any -> true);
+  }
+
+  /**
+   * The same, but a paragraph that keeps none of its source's phrases is the author's own.
+   *
+   * @param replaceable selects the answers whose copies remain copies even then
+   */
+  List<SourcedText> read(
+      String markdown, Map<ReviewAnswer, String> expected, Predicate<ReviewAnswer> replaceable) {
     List<String> paragraphs = paragraphs(markdown);
     List<SourcedText> parts = new ArrayList<>();
     List<String> own = new ArrayList<>();
@@ -62,7 +79,7 @@ final class SourcedTextReader {
     int next = 0;
     while (next < paragraphs.size()) {
       String paragraph = paragraphs.get(next++);
-      Optional<Copy> found = sourceOf(paragraph, subheading, expected);
+      Optional<Copy> found = sourceOf(paragraph, subheading, expected, replaceable);
       if (found.isEmpty()) {
         subheading = paragraph.startsWith(SUBHEADING) ? paragraph : subheading;
         own.add(paragraph);
@@ -129,7 +146,8 @@ final class SourcedTextReader {
     List<String> continuation = List.of();
     for (String paragraph : paragraphs) {
       Optional<Copy> copy =
-          sourceOf(paragraph, "", removed).filter(found -> removed.containsKey(found.answer()));
+          sourceOf(paragraph, "", removed, any -> true)
+              .filter(found -> removed.containsKey(found.answer()));
       if (copy.isPresent()) {
         continuation =
             copy.get().paragraphs().stream().skip(1).map(SourcedTextReader::letters).toList();
@@ -160,13 +178,21 @@ final class SourcedTextReader {
    * Prefers the answer that a paragraph repeats, then one that is expected under its subheading.
    */
   private Optional<Copy> sourceOf(
-      String paragraph, String subheading, Map<ReviewAnswer, String> expected) {
+      String paragraph,
+      String subheading,
+      Map<ReviewAnswer, String> expected,
+      Predicate<ReviewAnswer> replaceable) {
     if (!paragraph.contains(": ")) {
       return Optional.empty();
     }
     return Stream.concat(expected.keySet().stream(), quotable.stream())
         .map(answer -> copies.computeIfAbsent(answer, this::copyOf))
         .filter(copy -> !copy.paragraphs().isEmpty() && copy.after(paragraph).isPresent())
+        .filter(
+            copy ->
+                repeats(copy, paragraph)
+                    || replaceable.test(copy.answer())
+                    || keepsWords(copy, paragraph))
         .min(
             Comparator.comparing((Copy copy) -> !repeats(copy, paragraph))
                 .thenComparing(copy -> !subheading.equals(expected.get(copy.answer())))
@@ -176,6 +202,27 @@ final class SourcedTextReader {
 
   private static boolean repeats(Copy copy, String paragraph) {
     return letters(copy.after(paragraph).orElseThrow()).equals(letters(copy.paragraphs().get(0)));
+  }
+
+  /** An author can also begin a paragraph of their own with the name of an agency. */
+  private static boolean keepsWords(Copy copy, String paragraph) {
+    List<String> source = words(String.join(" ", copy.paragraphs()));
+    List<String> typed = words(copy.after(paragraph).orElseThrow());
+    int length = Math.max(1, Math.min(KEPT_WORDS, Math.min(source.size(), typed.size())));
+    return !Collections.disjoint(runs(source, length), runs(typed, length));
+  }
+
+  private static List<String> words(String text) {
+    return NOT_A_LETTER
+        .splitAsStream(text.toLowerCase(Locale.ROOT))
+        .filter(word -> !word.isEmpty())
+        .toList();
+  }
+
+  private static Set<List<String>> runs(List<String> words, int length) {
+    return IntStream.rangeClosed(length, words.size())
+        .mapToObj(end -> words.subList(end - length, end))
+        .collect(Collectors.toSet());
   }
 
   private static long sharedWords(Copy copy, String paragraph) {

@@ -77,6 +77,19 @@ class ReportBoxesTest {
   }
 
   @Test
+  void name_no_source_for_a_paragraph_that_only_begins_with_its_name(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    String opinion = "Referral: It came a week late.";
+
+    done(save(at, "facts", Optional.of("Referral: A fall.\n\n" + opinion), Map.of()));
+
+    List<Passage.Labelled.Row> printed = rows(section(at, "facts").passages());
+    assertThat(printed.get(0).note()).matches("Referral, \\d+ Jan 2026");
+    assertThat(printed.get(1).note()).isEqualTo("Added by the author");
+    assertThat(printed.get(1).passages()).containsExactly(new Passage.Words(opinion));
+  }
+
+  @Test
   void stop_calling_copied_text_unwritten_once_it_is_checked(TestStore db) {
     ReportFixture at = ReportFixture.on(db);
     assertThat(section(at, "facts").gaps()).asString().contains("only repeats the record");
