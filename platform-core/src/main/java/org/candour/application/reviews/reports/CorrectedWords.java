@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * Matches recommendations by the likeness of their words. It is a guess, for a list that was saved
- * without boxes, as the API saves one.
+ * Matches recommendations by the likeness of their words. It is a guess, for words that have moved
+ * to another box, and for a list that was saved without boxes, as the API saves one.
  */
 final class CorrectedWords {
   private static final double LEAST_LIKENESS = 0.6;
@@ -45,6 +46,20 @@ final class CorrectedWords {
       }
     }
     return matched;
+  }
+
+  /**
+   * Returns the place of the earlier words that a box's words come from. That is the box's own,
+   * unless its words differ from those more than twice as much as from another box's.
+   */
+  static int sourceOf(String words, int box, List<String> earlier) {
+    double own = likeness(earlier.get(box), words);
+    return IntStream.range(0, earlier.size())
+        .mapToObj(from -> new Pair(from, box, likeness(earlier.get(from), words)))
+        .filter(pair -> pair.likeness() >= LEAST_LIKENESS && pair.likeness() > (1 + own) / 2)
+        .max(Comparator.comparingDouble(Pair::likeness))
+        .map(Pair::earlier)
+        .orElse(box);
   }
 
   /** Returns the share of fragments that two texts have in common. The same text outranks any. */

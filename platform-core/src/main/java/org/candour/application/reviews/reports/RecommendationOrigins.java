@@ -15,7 +15,8 @@ import org.candour.domain.journal.ReportEvent.ReportSectionSaved;
 /**
  * Follows each of a report's recommendations back, save by save, to the version that was last
  * signed off. The same words are the same recommendation wherever they are listed. Other words
- * continue what their box held. Likeness decides only where a save does not say which box that was.
+ * continue what their box held, unless they plainly come from another box. Likeness decides alone
+ * where a save does not say which box that was.
  */
 final class RecommendationOrigins {
   /**
@@ -53,8 +54,19 @@ final class RecommendationOrigins {
         IntStream.rangeClosed(1, later.size()).mapToObj(saved::earlierBoxOf).toList();
     List<Boolean> added =
         boxes.stream().map(Optional.of(ReportSectionSaved.NEW_BOX)::equals).toList();
-    Map<Integer, Integer> continued =
-        match(listed, later, boxes.stream().map(box -> box.orElse(0) - 1).toList(), added);
+    List<Integer> own = boxes.stream().map(box -> box.orElse(0) - 1).toList();
+    List<Integer> sources = new ArrayList<>();
+    List<Integer> stayed = new ArrayList<>();
+    for (int index = 0; index < later.size(); index++) {
+      int box = own.get(index);
+      int source =
+          box >= 0 && box < listed.size()
+              ? CorrectedWords.sourceOf(later.get(index), box, listed)
+              : -1;
+      sources.add(source);
+      stayed.add(source == box ? box : -1);
+    }
+    Map<Integer, Integer> continued = match(listed, later, List.of(stayed, sources, own), added);
     List<Origin> followed = new ArrayList<>();
     for (int index = 0; index < later.size(); index++) {
       Integer from = continued.get(index);
@@ -75,20 +87,25 @@ final class RecommendationOrigins {
     return match(
         adopted,
         wanted,
-        found.stream().map(origin -> origin.signed().map(adopted::indexOf).orElse(-1)).toList(),
+        List.of(
+            found.stream()
+                .map(origin -> origin.signed().map(adopted::indexOf).orElse(-1))
+                .toList()),
         found.stream().map(Origin::added).toList());
   }
 
   /**
    * Maps places in the later list to places in the earlier one.
    *
-   * @param known the earlier place of each later item, or -1
+   * @param known lists of the earlier place of each later item, or -1, with the surest list first
    * @param added whether each later item is known to be new
    */
   private static Map<Integer, Integer> match(
-      List<String> earlier, List<String> later, List<Integer> known, List<Boolean> added) {
+      List<String> earlier, List<String> later, List<List<Integer>> known, List<Boolean> added) {
     Map<Integer, Integer> matched = new HashMap<>();
-    for (List<Integer> places : List.of(later.stream().map(earlier::indexOf).toList(), known)) {
+    List<List<Integer>> clues = new ArrayList<>(known);
+    clues.add(0, later.stream().map(earlier::indexOf).toList());
+    for (List<Integer> places : clues) {
       for (int to = 0; to < later.size(); to++) {
         int from = places.get(to);
         if (from >= 0 && from < earlier.size() && !matched.containsValue(from)) {

@@ -272,6 +272,45 @@ class ReportAdoptionTest {
   }
 
   @Test
+  void follows_words_that_are_corrected_as_they_move_to_another_box(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith(AUDIT, BOX);
+    agreeActionFor("recommendation-1");
+    String corrected = "The hospital should audit all its weekend discharges.";
+
+    listInBoxes(Map.of(1, 1, 2, 2), "Pharmacies should offer a free lockable box.", corrected);
+    at.signOff();
+
+    assertThat(wordsWithActions()).containsExactly(corrected);
+  }
+
+  @Test
+  void keeps_alike_recommendations_in_their_boxes_when_both_are_corrected(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith("Pharmacies should offer a lockable box.", "Hospitals should offer a lockable box.");
+    agreeActionFor("recommendation-2");
+    String corrected = "Wards should offer a lockable box.";
+
+    listInBoxes(Map.of(1, 1, 2, 2), "Chemists should offer a lockable box.", corrected);
+    at.signOff();
+
+    assertThat(wordsWithActions()).containsExactly(corrected);
+  }
+
+  @Test
+  void follows_alike_recommendations_that_change_places_as_they_are_corrected(TestStore db) {
+    at = ReportFixture.on(db);
+    signWith("Pharmacies should offer a lockable box.", "Hospitals should offer a lockable box.");
+    agreeActionFor("recommendation-2");
+    String corrected = "Hospitals should offer a free lockable box.";
+
+    listInBoxes(Map.of(1, 1, 2, 2), corrected, "Pharmacies should offer a free lockable box.");
+    at.signOff();
+
+    assertThat(wordsWithActions()).containsExactly(corrected);
+  }
+
+  @Test
   void takes_a_new_box_for_a_new_recommendation_however_alike_its_words(TestStore db) {
     at = ReportFixture.on(db);
     signWith(BOX);
