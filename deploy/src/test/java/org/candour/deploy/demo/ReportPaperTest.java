@@ -167,12 +167,12 @@ class ReportPaperTest {
   @Test
   void draws_the_family_with_their_ages_at_the_incident() {
     ReportView report = report(DECIDED);
-    LocalDate incident = LocalDate.of(2026, 5, 6);
+    LocalDate incident = LocalDate.of(2026, 5, 7);
 
     assertThat(kent.casework.reports().paper(UNIT, DECIDED, REVIEW).orElseThrow().passages())
         .containsSequence(
             new Passage.Picture(Genogram.of(report.caseView().family(), incident).drawing()),
-            new Passage.Note("Ages are as at 6 May 2026."));
+            new Passage.Note("Ages are as at 7 May 2026."));
   }
 
   @Test
