@@ -217,12 +217,15 @@ final class CrossTenantCrawl {
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute
    * boundary between the two changes the access log; read-only requests are therefore retried once.
-   * So is the sandbox form, because only the first request finds a sandbox to close.
+   * So is the sandbox form, because only the first request finds a sandbox to close. So is the
+   * sending of a pack, because only the first request finishes a task and leads to the next; {@link
+   * IsolationIT} compares two first sendings.
    */
   private void expectSameResponse(CrawlUser user, Pair pair) {
     String against = diff(user, pair);
     CrawlRequest sent = pair.foreignRequest();
-    if (!against.isEmpty() && (sent.method().equals("GET") || sent.path().endsWith("/sandbox"))) {
+    if (!against.isEmpty()
+        && (sent.method().equals("GET") || sent.path().matches(".*/(sandbox|packs/send)"))) {
       against = diff(user, pair);
     }
     if (!against.isEmpty()) {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -394,6 +395,59 @@ class IsolationIT {
         "{\"do\": \"lift\", \"protection\": \"%s\", \"reason\": \"Safe now.\", \"copies\": [\"%s\"]}"
             .formatted(protection, copy);
     return unit.send(CrawlRequest.json("reviewProtection", caseUrl + "/protections/entries", lift));
+  }
+
+  /** A pack is first sent only once, and its {@code case} counts only if there are several. */
+  @Test
+  void sending_a_pack_from_a_case_there_is_answered_as_for_a_case_that_never_was() {
+    String foreign = dudley.values().of("", "reference");
+
+    CrawlResponse told = sendPackOfTwoCases(own -> foreign);
+    CrawlResponse known = sendPackOfTwoCases(own -> CrawlParameterKind.OWN.madeUp(foreign));
+    CrawlResponse ours = sendPackOfTwoCases(own -> own);
+
+    assertThat(told.head()).contains("location=/p/mk-together/meetings/");
+    assertTrue(told.isLike(known), () -> told.diff(known));
+    assertThat(ours.head()).contains("location=/p/mk-together/cases/");
+  }
+
+  /**
+   * Books a meeting and sends its pack.
+   *
+   * @param cameFrom gives the form's case, from the reference of one on the agenda
+   */
+  private CrawlResponse sendPackOfTwoCases(UnaryOperator<String> cameFrom) {
+    CrawlUser unit = miltonKeynes.unit();
+    TenantTestData.SetupScript story = CrawlSetupScripts.miltonKeynes();
+    List<String> references =
+        Stream.generate(() -> TenantTestData.aCase(unit, story, "packed")).limit(2).toList();
+    String meeting = TenantTestData.aMeeting(unit, story, references);
+    String send = "/p/mk-together/meetings/%s/%s/packs/send".formatted(story.body(), meeting);
+    return unit.send(unit.form(send, "&case=" + cameFrom.apply(references.get(0))))
+        .substituting("a-meeting", meeting);
+  }
+
+  /** The crawl replaces whole values, and a draft names its page in a part of one. */
+  @Test
+  void a_draft_for_a_page_there_is_answered_as_for_a_case_that_never_was() {
+    String foreign = dudley.values().of("", "reference");
+    CrawlResponse known = saveDraft("mk-together", CrawlParameterKind.OWN.madeUp(foreign));
+
+    assertEquals(404, known.status(), known::toString);
+    for (String partnership : List.of("mk-together", "dudley")) {
+      CrawlResponse told = saveDraft(partnership, foreign);
+      assertTrue(told.isLike(known), () -> told.diff(known));
+    }
+    String referral = CrawlSetupScripts.miltonKeynes().refer().replace("MARK", "drafted");
+    JsonNode own = miltonKeynes.unit().post("/api/partnerships/mk-together/cases", referral);
+    assertEquals(204, saveDraft("mk-together", own.path("reference").asText()).status());
+  }
+
+  private CrawlResponse saveDraft(String partnership, String reference) {
+    String token = "d-%s;;;/p/%s/cases/%s/log;v.".formatted("0".repeat(24), partnership, reference);
+    CrawlUser unit = miltonKeynes.unit();
+    return unit.send(
+        unit.form("/kept/draft", "&note-text=Words&draft-state=" + CrawlEndpoint.encoded(token)));
   }
 
   private static CrawlRequest page(String url) {

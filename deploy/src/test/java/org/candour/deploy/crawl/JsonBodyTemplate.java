@@ -53,6 +53,10 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     if (what.equals("addCaseReferral")) {
       needed.add("duplicate"); // it needs either this or `referral`
     }
+    if (what.equals("recordOnCase open-review")) {
+      needed.add(
+          "agency"); // only a review that a decision opens, or an unlisted referrer, has none
+    }
     if (!parts.isEmpty()) {
       ObjectNode all = JSON.createObjectNode();
       parts.forEach(

@@ -13,6 +13,9 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.web.common.form.FormBaseline;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.FormDrafts;
 
 /**
  * Requests every route with a partnership's own records. That proves that the crawl's requests are
@@ -48,6 +51,8 @@ final class OwnTenantCrawl {
   private final PageRouteMatcher routes;
   private final CrawlFindings findings;
   private final Map<String, String> keys;
+
+  /** By route, the first refusal. Later users may have no right to the route at all. */
   private final Map<String, String> notFound = new TreeMap<>();
 
   /** By route, the first partnership in which it answered. */
@@ -187,7 +192,7 @@ final class OwnTenantCrawl {
         found.putIfAbsent(asked.what(), tenant.records().partnership());
         return Optional.of(answer);
       }
-      notFound.put(asked.what(), ask + "\n  " + answer);
+      notFound.putIfAbsent(asked.what(), ask + "\n  " + answer);
     }
     return Optional.empty();
   }
@@ -285,7 +290,10 @@ final class OwnTenantCrawl {
   /** These routes take the fields of another form, because the data set shows none of their own. */
   private Optional<ScrapedForm> borrowedForm(String route) {
     if (route.equals("/kept/draft")) {
-      return redirected("^.*/cases/[^/]+/log$", "/kept/draft");
+      return homeForms.stream()
+          .filter(form -> form.action().endsWith("/log") && form.has(FormFlow.DRAFT_FIELD))
+          .findFirst()
+          .map(OwnTenantCrawl::savedAsDraft);
     }
     if (route.endsWith("/reviews/open/{type}")) {
       return redirected("(/p/.*/reviews/open/[^/]+)/.*", "$1");
@@ -298,7 +306,7 @@ final class OwnTenantCrawl {
       return redirected("(/p/[^/]+/refer/.*)/you$", "$1/add");
     }
     if (route.endsWith("/{reference}/pause/end")) {
-      return redirected("/pause$", "/pause/end");
+      return redirected("/pause$", "/pause/end").map(OwnTenantCrawl::editingNothing);
     }
     if (route.startsWith("/p/") && route.endsWith("/{review}/report/comments")) {
       return redirected("(/reviews/[^/]+)/agencies$", "$1/report/comments");
@@ -371,6 +379,21 @@ final class OwnTenantCrawl {
                     form.fields(),
                     form.from(),
                     false));
+  }
+
+  /** The button that saves a draft sends its form to a URL of its own. */
+  private static ScrapedForm savedAsDraft(ScrapedForm longForm) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(longForm.fields());
+    fields.removeIf(field -> field.getKey().equals(FormDrafts.SAVE_BUTTON));
+    fields.add(Map.entry(FormDrafts.SAVE_BUTTON, "yes"));
+    return new ScrapedForm("/kept/draft", fields, longForm.from(), false);
+  }
+
+  /** A route that edits no stored values refuses a form that says which values it showed. */
+  private static ScrapedForm editingNothing(ScrapedForm editor) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(editor.fields());
+    fields.removeIf(field -> field.getKey().equals(FormBaseline.FIELD));
+    return new ScrapedForm(editor.action(), fields, editor.from(), false);
   }
 
   /** The buttons that order an agenda name the item, and stand outside their form. */

@@ -165,6 +165,10 @@ record ScrapedForm(
         .count();
   }
 
+  boolean has(String name) {
+    return fields.stream().anyMatch(field -> field.getKey().equals(name));
+  }
+
   @Override
   public String type() {
     return withFiles

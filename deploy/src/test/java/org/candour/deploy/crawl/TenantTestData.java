@@ -83,22 +83,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     CrawlUser unit = cast.unit();
     String mark = newMarker();
     String base = "/api/partnerships/" + story.partnership();
-    JsonNode referred = unit.post(base + "/cases", story.refer().replace("MARK", mark));
-    String aCase = base + "/cases/" + referred.path("reference").asText();
-    for (String entry : story.entries()) {
-      unit.post(aCase + "/entries", entry.replace("MARK", mark));
-    }
+    String aCase = base + "/cases/" + aCase(unit, story, mark);
     anAction(unit, aCase, story.agency(), mark);
     unit.post(base + "/letterhead", LETTERHEAD);
-    String bodies = base + "/bodies/" + story.body() + "/meetings";
-    // starts now, because arrivals cannot be recorded before the day of a meeting
-    Instant starts = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
-    JsonNode booked = unit.post(bodies, "{'startsAt': '" + starts + "', 'mode': 'remote'}");
-    String meeting = bodies + "/" + booked.path("meeting").asText();
-    unit.post(
-        meeting + "/entries",
-        "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': '%s', 'why': 'There is no earlier day.'}"
-            .formatted(last(aCase), story.decision()));
+    String meeting = meetings(story) + "/" + aMeeting(unit, story, List.of(last(aCase)));
     unit.post(meeting + "/entries", story.arrival());
     Map<String, String> all = new HashMap<>(shared);
     all.putAll(values(cast, story, aCase, meeting, sendable));
@@ -124,6 +112,38 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             .create(story.agency(), meeting, all.getOrDefault("item", "")));
     return new TenantTestData(unit, story.partnership(), new CrawlValues(all), Set.of())
         .marked(mark, last(aCase), get(unit, meeting).path("maySit"));
+  }
+
+  /** Refers the script's case, records its entries and returns its reference. */
+  static String aCase(CrawlUser unit, SetupScript story, String mark) {
+    String cases = "/api/partnerships/" + story.partnership() + "/cases";
+    String reference =
+        unit.post(cases, story.refer().replace("MARK", mark)).path("reference").asText();
+    for (String entry : story.entries()) {
+      unit.post(cases + "/" + reference + "/entries", entry.replace("MARK", mark));
+    }
+    return reference;
+  }
+
+  /** Books a meeting with these cases on its agenda, and returns its id. */
+  static String aMeeting(CrawlUser unit, SetupScript story, List<String> references) {
+    // starts now, because arrivals cannot be recorded before the day of a meeting
+    Instant starts = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
+    String meeting =
+        unit.post(meetings(story), "{'startsAt': '" + starts + "', 'mode': 'remote'}")
+            .path("meeting")
+            .asText();
+    for (String reference : references) {
+      unit.post(
+          meetings(story) + "/" + meeting + "/entries",
+          "{'do': 'list-item', 'reference': '%s', 'review': 'review-1', 'step': '%s', 'why': 'There is no earlier day.'}"
+              .formatted(reference, story.decision()));
+    }
+    return meeting;
+  }
+
+  private static String meetings(SetupScript story) {
+    return "/api/partnerships/" + story.partnership() + "/bodies/" + story.body() + "/meetings";
   }
 
   /** Returns an id that does not exist, for things that a framework need not have. */
@@ -475,6 +495,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("seed", "walked");
     all.put("concept", "rapid review");
     all.put("yaml", get(unit, base + "/frameworks/" + newest(story)).path("text").asText());
+    all.put(
+        "saveDraftExamples:yaml",
+        BundledFrameworks.examplesText(new PartnershipId(story.partnership()), newest(story)));
     all.put("Idempotency-Key", UUID.randomUUID().toString());
     return all;
   }
@@ -692,6 +715,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       }
     }
     all.put("saveDraftText:If-Match", "\"1\"");
+    all.put("saveDraftExamples:If-Match", "\"1\"");
     all.put("revision", "1");
     all.put("merge-organisations:organisation", "probation");
     all.put("into", "education");
