@@ -63,6 +63,11 @@ public record ReportView(
         .toList();
   }
 
+  /** Whether it is for the reader to follow up those doubts. */
+  public boolean canReviewDecision() {
+    return caseView.caller().inBusinessUnit() || ReportSending.of(this).isPresent();
+  }
+
   /** Who did something to the report, in which role and when. */
   public record Act(String name, String role, Instant at) {
 

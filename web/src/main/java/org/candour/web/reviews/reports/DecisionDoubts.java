@@ -20,8 +20,6 @@ public record DecisionDoubts(String warning, List<String> reasons, String href) 
             ? "Check the decision before you send this report."
             : "Check the decision in this report.",
         report.doubts(),
-        sends || report.caseView().caller().inBusinessUnit()
-            ? CaseHeader.url(report.caseView()) + "/steps#again"
-            : "");
+        report.canReviewDecision() ? CaseHeader.url(report.caseView()) + "/steps#again" : "");
   }
 }
