@@ -117,6 +117,7 @@ final class OwnTenantCrawl {
   /** Returns the routes with the forms that their pages show, and changes nothing. */
   private List<CrawlEndpoint> discover(Tenant home, List<Tenant> fallbacks) {
     readPages(home);
+    readReplyForm(home);
     fallbacks.forEach(this::readMissingForms);
     List<CrawlEndpoint> filled = new ArrayList<>();
     for (CrawlEndpoint route : everything()) {
@@ -206,6 +207,16 @@ final class OwnTenantCrawl {
       seen.addAll(next);
       next = pages().stream().filter(page -> !seen.contains(page)).toList();
     }
+  }
+
+  /** A meeting's page offers a reply to its invitation only until attendance is taken. */
+  private void readReplyForm(Tenant home) {
+    Tenant later = home.with(home.records().atLaterMeeting());
+    pages().stream()
+        .filter(page -> page.template().equals("/p/{partnership}/meetings/{body}/{meeting}"))
+        .flatMap(page -> forms(later, page).stream())
+        .filter(form -> form.action().endsWith("/coming"))
+        .forEach(homeForms::add);
   }
 
   /** Looks for each form that is still missing on the pages at and above the URL it posts to. */

@@ -33,6 +33,9 @@ import org.candour.proof.ByteString;
  * @param unit a member of the partnership's business unit
  */
 record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Set<String> marks) {
+  /** The name of the value that holds the id of a meeting which has not begun. */
+  private static final String LATER_MEETING = "later-meeting";
+
   /** A letterhead whose logo is a PNG image of one pixel. */
   static final String LETTERHEAD =
       "{'logo': 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNgAAAAAgABSK+kcQAAAABJRU5ErkJggg=='}";
@@ -91,6 +94,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     Map<String, String> all = new HashMap<>(shared);
     all.putAll(values(cast, story, aCase, meeting, sendable));
     all.put("mark", mark);
+    String later =
+        "{'startsAt': '" + TestClock.today().plusDays(200) + "T10:00:00Z', 'mode': 'remote'}";
+    all.put(LATER_MEETING, unit.post(meetings(story), later).path("meeting").asText());
     aPastReview(unit, base, mark, all);
     someLearning(unit, base, aCase, mark, all);
     aPublicReferral(unit, story, mark, all);
@@ -112,6 +118,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             .create(story.agency(), meeting, all.getOrDefault("item", "")));
     return new TenantTestData(unit, story.partnership(), new CrawlValues(all), Set.of())
         .marked(mark, last(aCase), get(unit, meeting).path("maySit"));
+  }
+
+  TenantTestData atLaterMeeting() {
+    return new TenantTestData(
+        unit, partnership, values.with("meeting", values.of("", LATER_MEETING)), marks);
   }
 
   /** Refers the script's case, records its entries and returns its reference. */
