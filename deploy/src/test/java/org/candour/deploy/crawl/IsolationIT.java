@@ -30,6 +30,8 @@ import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 import org.candour.deploy.launch.TestScope;
+import org.candour.web.common.form.FormFlow;
+import org.candour.web.common.savedforms.FormDrafts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -430,24 +432,41 @@ class IsolationIT {
   /** The crawl replaces whole values, and a draft names its page in a part of one. */
   @Test
   void a_draft_for_a_page_there_is_answered_as_for_a_case_that_never_was() {
+    CrawlUser unit = miltonKeynes.unit();
+    String own = TenantTestData.aCase(unit, CrawlSetupScripts.miltonKeynes(), "drafted");
+    String log = "/p/mk-together/cases/" + own + "/log";
+    ScrapedForm form =
+        ScrapedForm.on(unit.send(page(log)).body(), log, miltonKeynes.values()).stream()
+            .filter(shown -> shown.has(FormFlow.DRAFT_FIELD))
+            .findFirst()
+            .orElseThrow();
     String foreign = dudley.values().of("", "reference");
-    CrawlResponse known = saveDraft("mk-together", CrawlParameterKind.OWN.madeUp(foreign));
+    CrawlResponse known =
+        saveDraft(form, log, log.replace(own, CrawlParameterKind.OWN.madeUp(foreign)));
 
     assertEquals(404, known.status(), known::toString);
     for (String partnership : List.of("mk-together", "dudley")) {
-      CrawlResponse told = saveDraft(partnership, foreign);
+      CrawlResponse told =
+          saveDraft(form, log, "/p/%s/cases/%s/log".formatted(partnership, foreign));
       assertTrue(told.isLike(known), () -> told.diff(known));
     }
-    String referral = CrawlSetupScripts.miltonKeynes().refer().replace("MARK", "drafted");
-    JsonNode own = miltonKeynes.unit().post("/api/partnerships/mk-together/cases", referral);
-    assertEquals(204, saveDraft("mk-together", own.path("reference").asText()).status());
+    assertEquals(204, saveDraft(form, log, log).status());
   }
 
-  private CrawlResponse saveDraft(String partnership, String reference) {
-    String token = "d-%s;;;/p/%s/cases/%s/log;v.".formatted("0".repeat(24), partnership, reference);
+  /** Saves a form as a draft, as if it had been shown on another page. */
+  private CrawlResponse saveDraft(ScrapedForm form, String shownOn, String claimed) {
     CrawlUser unit = miltonKeynes.unit();
-    return unit.send(
-        unit.form("/kept/draft", "&note-text=Words&draft-state=" + CrawlEndpoint.encoded(token)));
+    String fields =
+        form.fields().stream()
+            .filter(field -> !Set.of("csrf", FormDrafts.SAVE_BUTTON).contains(field.getKey()))
+            .map(
+                field ->
+                    "&"
+                        + field.getKey()
+                        + "="
+                        + CrawlEndpoint.encoded(field.getValue().replace(shownOn, claimed)))
+            .collect(Collectors.joining());
+    return unit.send(unit.form("/kept/draft", fields));
   }
 
   private static CrawlRequest page(String url) {
