@@ -83,7 +83,7 @@ enum CrawlParameterKind {
    * outdates the base of a second.
    */
   static boolean introducesValue(String what, String name) {
-    return what.startsWith("saveDraftText")
+    return what.matches("saveDraft(Text|Examples).*")
         || (what.endsWith("/policy/draft/build/{spot}") && name.equals("chair")) // a role's id
         || (what.equals("recordOnPeople name-person") && name.equals("person"))
         || (what.equals("POST /p/{partnership}/people/name") && name.equals("who"));

@@ -219,15 +219,13 @@ final class CrossTenantCrawl {
    * boundary between the two changes the access log; read-only requests are therefore retried once.
    * So is the sandbox form, because only the first request finds a sandbox to close. So is the
    * sending of a pack, because only the first request finishes a task and leads to the next; {@link
-   * IsolationIT} compares two first sendings. So is the saving of a draft's examples, because the
-   * first request changes the revision that both name.
+   * IsolationIT} compares two first sendings.
    */
   private void expectSameResponse(CrawlUser user, Pair pair) {
     String against = diff(user, pair);
     CrawlRequest sent = pair.foreignRequest();
     if (!against.isEmpty()
-        && (sent.method().equals("GET")
-            || sent.path().matches(".*/(sandbox|packs/send|examples)"))) {
+        && (sent.method().equals("GET") || sent.path().matches(".*/(sandbox|packs/send)"))) {
       against = diff(user, pair);
     }
     if (!against.isEmpty()) {
