@@ -3,6 +3,7 @@ package org.candour.deploy.simulation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ final class Conclusions implements Observer {
   private final List<List<String>> moments = new ArrayList<>();
   private final Set<String> readWhenDecided = new HashSet<>();
 
+  /** Each person's id by their code as a family contact. It keeps those who have since left. */
+  private final Map<String, String> familyContacts = new HashMap<>();
+
   Conclusions(World world, Observations observations) {
     this.world = world;
     this.observations = observations;
@@ -57,6 +61,9 @@ final class Conclusions implements Observer {
 
   @Override
   public void changed(CaseState state) {
+    for (PersonId person : world.cast().everyone()) {
+      familyContacts.put(Owner.FamilyContact.of(person).code(), person.value());
+    }
     List<String> lines = new ArrayList<>();
     for (JournalEntry entry : state.file().journal()) {
       lines.add(
@@ -127,14 +134,7 @@ final class Conclusions implements Observer {
   }
 
   private String withoutDigest(String code) {
-    if (Owner.FamilyContact.withCode(code).isEmpty()) {
-      return code;
-    }
-    return world.cast().everyone().stream()
-        .filter(person -> Owner.FamilyContact.of(person).code().equals(code))
-        .map(PersonId::value)
-        .findFirst()
-        .orElse(code);
+    return familyContacts.getOrDefault(code, code);
   }
 
   private void addProgress(ReviewStatus review, Instant now, List<String> lines) {
