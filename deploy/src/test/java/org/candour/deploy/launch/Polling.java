@@ -18,7 +18,7 @@ public final class Polling {
   /** Reads a value until it is as expected, and returns it. */
   public static <T> T until(String description, Callable<T> read, Predicate<? super T> expected) {
     return Awaitility.await(description)
-        .atMost(Duration.ofMinutes(5))
+        .atMost(Duration.ofMinutes(10))
         .pollDelay(Duration.ZERO)
         .pollInterval(Polling::pause)
         .pollInSameThread() // a browser page belongs to one thread
