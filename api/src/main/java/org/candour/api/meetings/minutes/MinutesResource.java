@@ -17,7 +17,6 @@ import org.candour.api.meetings.minutes.MinutesResponse.WaitingMinutes;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.TenantUser;
-import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.http.DownloadResponses;
@@ -75,7 +74,7 @@ public class MinutesResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response pdf(@PathParam("version") int version) {
-    return DownloadResponses.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+    return DownloadResponses.pdf(found(minutesService.paper(user(), body, meeting, version)));
   }
 
   /** Returns a version as a Word document. */
@@ -84,7 +83,7 @@ public class MinutesResource extends AbstractResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word(@PathParam("version") int version) {
-    return DownloadResponses.word(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+    return DownloadResponses.word(found(minutesService.paper(user(), body, meeting, version)));
   }
 
   private MinutesView view(String body, String meeting, Optional<Integer> version) {

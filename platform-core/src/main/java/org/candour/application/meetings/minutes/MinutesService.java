@@ -18,6 +18,7 @@ import org.candour.application.common.store.minutes.DraftMinutesRepository;
 import org.candour.application.messaging.mail.ConfirmedMinutesNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PersonToTell;
+import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MinutesStatus;
@@ -36,6 +37,18 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         user,
         ReadKind.MEETING,
         request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
+  }
+
+  /** Returns a version for downloading. It has no hidden address, whoever downloads it. */
+  public Optional<GeneratedPaper> paper(TenantUser user, String body, String meeting, int version) {
+    return queries
+        .find(
+            user,
+            ReadKind.MEETING,
+            request ->
+                new MinutesViewBuilder(request, body, meeting, RestrictedMinutes.DOWNLOADED)
+                    .viewAndLog(Optional.of(version)))
+        .map(MinutesPaper::of);
   }
 
   /** Returns whom confirming the minutes tells, if they await the caller. */

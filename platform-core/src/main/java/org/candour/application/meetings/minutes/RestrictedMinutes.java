@@ -16,6 +16,8 @@ import org.candour.engine.protections.RestrictedWords;
 enum RestrictedMinutes {
   /** Labelled for someone who may read the answer, and otherwise withheld. */
   LABELLED,
+  /** The same, but a hidden address is withheld from every reader, as it is in a pack. */
+  DOWNLOADED,
   /** Withheld, for a copy that is used elsewhere. */
   WITHHELD;
 
@@ -39,7 +41,11 @@ enum RestrictedMinutes {
             .restricted()
             .words();
     RestrictedWords hidden =
-        this == WITHHELD ? RestrictedWords.union(Stream.of(sentences, fromReader)) : fromReader;
+        switch (this) {
+          case LABELLED -> fromReader;
+          case DOWNLOADED -> RestrictedWords.union(Stream.of(all.onlyAddresses(), fromReader));
+          case WITHHELD -> RestrictedWords.union(Stream.of(sentences, fromReader));
+        };
     UnaryOperator<String> shown = text -> sentences.labelIn(hidden.withholdFrom(text));
     return new MinutesPart(
         part.id(),

@@ -156,6 +156,22 @@ class RestrictedWordsNoticeTest {
     assertThat(minutesPart().text()).isEqualTo(written + " We left.");
   }
 
+  @Test
+  void cannot_pass_on_a_hidden_address_in_downloaded_minutes(TestStore db) {
+    restricted(db);
+    done(minute("Officers went to 3 Quince Lane. " + QUOTING + " Nobody came."));
+
+    assertThat(minutesPart().text()).as("on the page").contains("3 Quince Lane");
+    assertThat(
+            at.casework()
+                .minutes()
+                .paper(at.user("manager"), "panel", at.decided().meeting(), 1)
+                .orElseThrow()
+                .toString())
+        .contains("Officers went to", "she fears the father", "Nobody came.")
+        .doesNotContain("Quince");
+  }
+
   private ReportSection editable(String person) {
     return at.casework()
         .reports()

@@ -5,10 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
-import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesService;
-import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.web.common.AbstractController;
@@ -27,8 +24,7 @@ public class MinutesDownload extends AbstractController {
   @GET
   @Heavy
   public Response file(@PathParam("form") String form) {
-    GeneratedPaper paper =
-        MinutesPaper.of(found(minutesService.view(user(), body, meeting, Optional.of(version))));
-    return DownloadResponses.pdfOrWord(form, paper);
+    return DownloadResponses.pdfOrWord(
+        form, found(minutesService.paper(user(), body, meeting, version)));
   }
 }
