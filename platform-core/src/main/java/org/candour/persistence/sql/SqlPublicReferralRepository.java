@@ -99,6 +99,11 @@ public record SqlPublicReferralRepository(Sql sql) implements PublicReferralRepo
   }
 
   @Override
+  public List<PublicReferralRow> ofCase(PartnershipId partnership, String caseId) {
+    return select(partnership, "case_id", caseId);
+  }
+
+  @Override
   public List<PublicReferralRow> waitingSince(PartnershipId partnership, Instant before) {
     return selectWhere(
         partnership, "state = 'WAITING' and received_at < ?", SqlTimestamps.forComparison(before));

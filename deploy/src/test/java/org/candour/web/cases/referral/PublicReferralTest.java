@@ -57,6 +57,7 @@ import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
 import org.candour.application.reviews.letters.Addressee;
+import org.candour.application.reviews.letters.LetterKind;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.fixture.Concurrently;
@@ -112,6 +113,28 @@ class PublicReferralTest {
 
   private List<FileView> files(CaseView view) {
     return desk.filesOf(desk.user("mo"), view.reference());
+  }
+
+  @Test
+  void gives_its_sender_their_own_reference_in_the_letter_of_reply() {
+    String first = desk.sent("A fall.");
+    desk.waitDays(1);
+    String second = desk.sent("A burn.");
+    String other = desk.accept(second).reference();
+    String reference = desk.accept(first).reference();
+
+    assertThat(letterToReferrer(reference))
+        .contains("Your reference: " + first)
+        .doesNotContain(second);
+    assertThat(letterToReferrer(other)).contains("Your reference: " + second);
+  }
+
+  private String letterToReferrer(String reference) {
+    return desk.casework
+        .letters()
+        .write(desk.user("mo"), reference, "review-1", LetterKind.REFERRER, "")
+        .orElseThrow()
+        .toString();
   }
 
   @Test

@@ -119,12 +119,7 @@ record ReferrerNoticeNotifier(MailEnqueuer context) {
   /** Returns the reference on the receipt that this address had, if they used the public form. */
   private Optional<String> reference(OutboxRow row, String address) {
     PublicReferralRepository referrals = context.repository(PublicReferralRepository.class);
-    return referrals.inState(context.partnership(), PublicReferralRow.State.ACCEPTED).stream()
-        .filter(
-            sent ->
-                sent.decided()
-                    .flatMap(PublicReferralRow.Decided::caseId)
-                    .equals(Optional.of(row.subject())))
+    return referrals.ofCase(context.partnership(), row.subject()).stream()
         .map(PublicReferralRow::reference)
         .filter(
             reference ->

@@ -40,8 +40,11 @@ import org.candour.engine.reports.SignedVersion;
  *
  * <p>Only the national Panel gets names and free-text reasons. Other recipients get the case
  * reference alone, because anyone might open the letter.
+ *
+ * @param receipt the reference that the public form gave the recipient for their referral
  */
-record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDate today) {
+record LetterBuilder(
+    CaseView view, Addressee to, Optional<String> receipt, Letterhead letterhead, LocalDate today) {
 
   static final String MARKING = "OFFICIAL-SENSITIVE";
   private static final String WHO_TO_RING = "who to ring";
@@ -105,6 +108,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         LondonTime.format(today)
             + report()
                 .flatMap(record()::recipientReference)
+                .or(() -> receipt)
                 .map("\nYour reference: "::concat)
                 .orElse("")
             + "\nOur reference: "

@@ -11,6 +11,8 @@ import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.referral.PublicReferralRepository;
+import org.candour.application.common.store.referral.PublicReferralRow;
 import org.candour.document.write.pdf.GeneratedPaper;
 import org.candour.engine.assessment.AgencyReturn;
 
@@ -51,11 +53,26 @@ public record LetterService(QueryRunner queries) {
                                     new LetterBuilder(
                                             view,
                                             addressee,
+                                            receipt(request, view, addressee),
                                             LetterheadService.printed(request),
                                             request.today())
                                         .paper())),
         (request, row, shown) ->
             request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));
+  }
+
+  /** Returns the reference that a referrer was given by the public form, if they used it. */
+  private static Optional<String> receipt(RequestContext request, CaseView view, Addressee to) {
+    return to.referral()
+        .flatMap(
+            referral ->
+                request
+                    .repository(PublicReferralRepository.class)
+                    .ofCase(request.partnership(), view.id())
+                    .stream()
+                    .filter(sent -> sent.received().equals(referral.received().start()))
+                    .map(PublicReferralRow::reference)
+                    .findFirst());
   }
 
   /**

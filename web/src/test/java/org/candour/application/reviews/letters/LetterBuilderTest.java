@@ -79,7 +79,8 @@ class LetterBuilderTest {
     Addressee to =
         Addressee.all(view).stream().filter(each -> each.kind() == kind).findFirst().orElseThrow();
     var letterhead = new Letterhead("The partnership", List.of(), Optional.empty());
-    return new LetterBuilder(view, to, letterhead, LondonTime.dayOf(CasePageFixture.NOW))
+    return new LetterBuilder(
+            view, to, Optional.empty(), letterhead, LondonTime.dayOf(CasePageFixture.NOW))
         .paper()
         .toString();
   }

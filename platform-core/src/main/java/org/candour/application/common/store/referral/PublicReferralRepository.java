@@ -35,6 +35,9 @@ public interface PublicReferralRepository {
   /** Returns the referrals in a state, oldest first. */
   List<PublicReferralRow> inState(PartnershipId partnership, PublicReferralRow.State state);
 
+  /** Returns the referrals that a case has accepted, oldest first. */
+  List<PublicReferralRow> ofCase(PartnershipId partnership, String caseId);
+
   /** Returns the waiting referrals that were received before an instant, oldest first. */
   List<PublicReferralRow> waitingSince(PartnershipId partnership, Instant before);
 
