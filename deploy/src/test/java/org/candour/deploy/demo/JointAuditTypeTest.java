@@ -60,7 +60,9 @@ class JointAuditTypeTest {
                 Page.plain("Audit"),
                 new JointChoicePage(second, "", Optional.empty()),
                 FormView.empty()))
-        .contains(">Open audit " + second.partnerships().get(0).toSubmit().get(0));
+        .contains(">Open audit " + second.partnerships().get(0).toSubmit().get(0))
+        .containsOnlyOnce("id=\"partnership\"")
+        .contains("id=\"partnership-1\"", "for=\"partnership-1\"");
     assertThat(first.suggestedSize()).isEqualTo(free.eligible()).isLessThan(5);
     done(draw(fixture, second, free.types().get(1).id()));
   }
