@@ -276,9 +276,7 @@ record DeadlineInputs(EditablePolicy policy, PolicyNode root, PolicyPath stepsPa
     }
   }
 
-  /**
-   * Cites the form's source for a changed limit, if one was given or the old source set no date.
-   */
+  /** Cites the form's source for a changed limit, because the old source set a different one. */
   private void citeSource(
       Entries entries, PolicyDocument document, PolicyNode step, PolicyNode limit) {
     SourceInputs source = new SourceInputs(policy);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.config.form.DefaultSource;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Widget;
@@ -319,7 +320,10 @@ public final class PathwayStepForm extends BuilderForm {
     }
     if (!id.isEmpty() && entries.changed(RuleForm.SAYS)) {
       entries.required(RuleForm.SAYS, "Enter what your document says, in one sentence");
-      source.cite(entries, document, changed, entries.sentence(RuleForm.SAYS));
+      // New wording says what the same document says, unless the author names another.
+      if (!DefaultSource.isUnnamed(entries.submission())) {
+        source.cite(entries, document, changed, entries.sentence(RuleForm.SAYS));
+      }
     }
   }
 

@@ -2,7 +2,6 @@ package org.candour.config.builder;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.config.form.DefaultSource;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormField;
 import org.candour.config.form.NewSourceDocument;
@@ -35,7 +34,7 @@ record SourceInputs(EditablePolicy policy) {
         "source",
         "Source",
         usual.isEmpty()
-            ? "Any rule that you add here will cite this source. So will a deadline or meeting rule that you change, if you name a document."
+            ? "Any rule that you add here will cite this source. So will a deadline or meeting rule that you change."
             : "",
         List.of(),
         "",
@@ -85,11 +84,8 @@ record SourceInputs(EditablePolicy policy) {
     document.defineRule(section, message, citation(entries, document), level);
   }
 
-  /** Returns whether the author named a source that a section's rule does not already cite. */
+  /** Returns whether the form has a source that a section's rule does not already cite. */
   boolean isAnother(Entries entries, PolicyNode section) {
-    if (DefaultSource.isUnnamed(entries.submission())) {
-      return false;
-    }
     String cited = definition(section).text("cites");
     String key =
         new NewSourceDocument(policy, entries.submission())
@@ -100,9 +96,8 @@ record SourceInputs(EditablePolicy policy) {
   }
 
   /**
-   * Makes a changed setting cite the source that the author named, if any. A rule that is national
-   * or governs anything else is left as it is, and the setting gets one of its own with the same
-   * standing.
+   * Makes a changed setting cite the source on the form. A rule that is national or governs
+   * anything else is left as it is, and the setting gets one of its own with the same standing.
    */
   void cite(Entries entries, PolicyDocument document, PolicyNode section, String message) {
     if (!isAnother(entries, section)) {
@@ -116,7 +111,7 @@ record SourceInputs(EditablePolicy policy) {
             .filter(Rule::national)
             .isPresent();
     if (section.has("says") && !national && new SharedRule(policy, id).places().size() == 1) {
-      section.set("cites", citation(entries, document));
+      section.remove("assumed").set("cites", citation(entries, document));
       return;
     }
     PolicyNode old = definition(section);

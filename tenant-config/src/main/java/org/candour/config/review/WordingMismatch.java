@@ -101,6 +101,7 @@ public record WordingMismatch(
         inClause(clause, national, text)
             .filter(other -> found.stream().noneMatch(other::isSameAs))
             .filter(other -> !hasSameAmounts(base, clause))
+            .map(other -> describedAnotherTime(base, clause) ? other.withoutSuggestion() : other)
             .ifPresent(found::add);
       }
     }
@@ -116,6 +117,22 @@ public record WordingMismatch(
             old ->
                 written.stream().allMatch(amount -> old.rule().text().contains(amount.written())))
         .anyMatch(old -> Amount.in(old.rule().text()).equals(written) && times(old).equals(set));
+  }
+
+  /**
+   * Returns whether the base version has the same words over a different length of time. They may
+   * then be about something else, such as how often a panel meets.
+   */
+  private static boolean describedAnotherTime(PlainPolicy base, PolicyClause clause) {
+    List<Amount> written = Amount.in(clause.rule().text());
+    return base.clauses()
+        .filter(old -> old.rule().text().equals(clause.rule().text()) && !old.rule().national())
+        .map(WordingMismatch::times)
+        .anyMatch(set -> !set.isEmpty() && set.stream().noneMatch(time -> time.isIn(written)));
+  }
+
+  private WordingMismatch withoutSuggestion() {
+    return new WordingMismatch(rule, at, message, text, text);
   }
 
   private boolean isSameAs(WordingMismatch other) {

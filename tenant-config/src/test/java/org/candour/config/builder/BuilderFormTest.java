@@ -16,6 +16,7 @@ import org.candour.config.edit.YamlLayout;
 import org.candour.config.form.DefaultSource;
 import org.candour.config.form.NewSourceDocument;
 import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.RuleForm;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.pathway.StepSummary;
 import org.candour.config.review.DraftComparison;
@@ -169,7 +170,7 @@ class BuilderFormTest {
   }
 
   @Test
-  void a_changed_setting_cites_a_source_only_if_one_is_named() {
+  void a_changed_setting_cites_the_source_that_its_form_shows() {
     String panel = "bodies.safeguarding-partners";
     String base = author.policy().yaml();
     author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": Old terms");
@@ -177,7 +178,7 @@ class BuilderFormTest {
         panel,
         "quorum: majority",
         NewSourceDocument.NAME + ": " + DefaultSource.decisionOf(LocalDate.of(2026, 6, 1)));
-    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("Old terms");
+    assertThat(author.value(panel + ".quorum.cites")).isEqualTo("Local decision of 1 June 2026");
 
     author.save(panel, "quorum: partners", NewSourceDocument.NAME + ": New terms");
     author.save(STEPS + ".panel-notified", "within: 2", NewSourceDocument.NAME + ": New terms");
@@ -187,6 +188,36 @@ class BuilderFormTest {
     assertThat(DraftComparison.of(base, author.policy().yaml()).orElseThrow().departures())
         .as("a stricter limit weakens nothing")
         .isEmpty();
+  }
+
+  @Test
+  void a_changed_deadline_is_not_credited_to_the_document_that_set_the_old_one() {
+    Author stockport = new Author("frameworks/stockport");
+    String decision = "reviews.case-referral.steps.panel-decision";
+
+    stockport.save(decision, "deadline: within", "within: 20", "within-of: referral");
+
+    Step step =
+        stockport
+            .framework()
+            .pathway("case-referral")
+            .flatMap(review -> review.step("panel-decision"))
+            .orElseThrow();
+    assertThat(step.limits().get(0).rule().cites().displayText()).isEqualTo("Local decision");
+    assertThat(step.limits().get(0).rule().text()).contains("20").doesNotContain("two months");
+    assertThat(stockport.value(decision + ".limits[0].assumed")).isEmpty();
+    assertThat(step.rule().cites().displayText()).contains("Learning and Improvement Panel");
+  }
+
+  @Test
+  void new_wording_alone_keeps_its_document() {
+    Author stockport = new Author("frameworks/stockport");
+    String decision = "reviews.case-referral.steps.panel-decision";
+
+    stockport.save(decision, RuleForm.SAYS + ": The panel chooses the level of review.");
+
+    assertThat(stockport.value(decision + ".says")).startsWith("The panel chooses");
+    assertThat(stockport.value(decision + ".cites")).startsWith("Policy, ");
   }
 
   @Test

@@ -125,6 +125,25 @@ class DraftQuestionsTest {
         .containsExactly("48 hours check");
   }
 
+  @Test
+  void aLengthOfTimeThatNeverWasTheSettingIsNotRewritten() {
+    String base =
+        withCheck(
+            put(
+                BASE,
+                STEPS + "look",
+                Map.of("duty", "Look", "who", "business-manager", "rule", "NA-C-10")),
+            "10 weeks");
+    for (String rule : List.of("check", "check.limits[0]")) {
+      base = put(base, STEPS + rule + ".cites", "Suggested practice");
+    }
+    String draft = put(base, STEPS + "check.limits[0].within", "20 working days");
+
+    assertThat(compare(base, draft).mismatches())
+        .extracting(WordingMismatch::suggested)
+        .containsExactly("72-hour check");
+  }
+
   private static String withCheck(String base, String within) {
     return put(
         base,
