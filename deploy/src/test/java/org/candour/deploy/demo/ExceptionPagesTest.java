@@ -16,8 +16,10 @@ import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.exceptions.ExceptionCounts;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.domain.criteria.Value;
+import org.candour.engine.summary.ExceptionItem;
 import org.candour.web.assurance.scrutiny.ExceptionsPage;
 import org.candour.web.reporting.board.BoardOverviewPage;
 import org.candour.web.reporting.comparison.ComparisonPage;
@@ -55,6 +57,31 @@ class ExceptionPagesTest {
         .filteredOn(kind -> kind.count().isPresent())
         .map(ExceptionResponse.Kind::kind)
         .containsExactly("limit-missed");
+  }
+
+  @Test
+  void do_not_count_a_review_as_clear_if_nothing_could_be_checked() {
+    try (ReportingFixture stockport = new ReportingFixture("stockport")) {
+      TenantUser unit = user("stockport", "fiona-grant");
+      stockport.importReviews(unit, 2, "case-referral", "single-agency", LocalDate.of(2025, 9, 1));
+
+      ExceptionCounts counts =
+          stockport
+              .casework
+              .comparisons()
+              .compare(unit, Comparison.Choice.of(Comparison.ALL_TYPES))
+              .orElseThrow()
+              .partnerships()
+              .get(0)
+              .exceptions()
+              .orElseThrow();
+
+      int checked = counts.of(ExceptionItem.Kind.DEPARTURE).measured();
+      assertThat(checked).isPositive().isEqualTo(counts.reviews() - 2);
+      assertThat(counts.headline()).contains(" of " + checked + " review");
+      assertThat(counts.coverage())
+          .isEqualTo("We could not check 2 more reviews for any kind of exception.");
+    }
   }
 
   @Test

@@ -177,6 +177,11 @@ class PeriodReportTest {
     assertThat(rows(view(MK, new ReportKey(ANNUAL, "2005-04")), "incidents--exceptions"))
         .contains("Return late Not measured", "Disagreement Not measured");
     assertThat(view(MK, new ReportKey(ANNUAL, "2005-04")).table("incidents--exceptions"))
+        .as("before 2012, not even the deadline can be checked")
+        .map(ReportTable::note)
+        .contains("");
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2013, 5, 7));
+    assertThat(view(MK, new ReportKey(ANNUAL, "2013-04")).table("incidents--exceptions"))
         .map(ReportTable::note)
         .hasValueSatisfying(
             note ->

@@ -80,25 +80,12 @@ public final class ExceptionBlocks {
                             List.of(), kind.kind().label(), kind.countText(), kind.detailText())
                         .linkedTo(Optional.of(page(kind.kind())).filter(any -> kind.isMeasured())))
             .toList(),
-        partlyMeasured(counts));
+        counts.coverage());
   }
 
   /** Two reporting years always cover the last 12 months. */
   private static String page(ExceptionItem.Kind kind) {
     return "scrutiny?years=2#" + kind.code();
-  }
-
-  /** A total would otherwise imply that an imported review had no exception of any other kind. */
-  private static String partlyMeasured(ExceptionCounts counts) {
-    int measured = counts.of(ExceptionItem.Kind.DEPARTURE).measured();
-    return measured == 0 || measured == counts.reviews()
-        ? ""
-        : ExceptionCounts.PARTLY_MEASURED
-            + ". This applies to "
-            + (counts.reviews() - measured)
-            + " of the "
-            + counts.reviews()
-            + " reviews.";
   }
 
   private static PaperBlock returns(String headline, ExceptionCounts counts) {

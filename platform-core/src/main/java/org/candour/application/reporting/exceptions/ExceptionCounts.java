@@ -1,5 +1,6 @@
 package org.candour.application.reporting.exceptions;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import org.candour.engine.summary.ReviewSummary;
  * reader.
  *
  * @param reviews how many reviews were open at some time in the period, or had an exception in it
+ * @param checked how many of them could have shown an exception of any kind
  * @param withException how many of them had one, apart from late returns
  * @param withEarlier how many of them ended the period with an earlier one unresolved, again apart
  *     from late returns
@@ -31,8 +33,13 @@ import org.candour.engine.summary.ReviewSummary;
  * @param agencies those that owed a return, most late returns first
  */
 public record ExceptionCounts(
-    int reviews, int withException, int withEarlier, List<OfKind> kinds, List<OfAgency> agencies) {
-  /** Says which reviews cannot show every kind of exception. It has no full stop. */
+    int reviews,
+    int checked,
+    int withException,
+    int withEarlier,
+    List<OfKind> kinds,
+    List<OfAgency> agencies) {
+  /** Says which reviews can show only one kind of exception. It has no full stop. */
   public static final String PARTLY_MEASURED =
       "For reviews taken from our earlier records, and referrals that were waiting to be accepted, we checked only the deadline for reaching an outcome";
 
@@ -98,6 +105,7 @@ public record ExceptionCounts(
             .toList();
     return new ExceptionCounts(
         reviews.size(),
+        count(reviews, review -> !review.exceptions().measured().isEmpty()),
         count(
             reviews,
             review -> arising(review, period).anyMatch(item -> item.kind() != Kind.RETURN_LATE)),
@@ -168,6 +176,31 @@ public record ExceptionCounts(
     return kinds.stream().filter(each -> each.kind() == kind).findFirst().orElseThrow();
   }
 
+  /** Returns how many reviews could have shown a missed time limit, but no other exception. */
+  public int partlyChecked() {
+    return checked - of(Kind.DEPARTURE).measured();
+  }
+
+  /**
+   * Says which reviews were not fully checked, because a total would imply that they had no
+   * exception. Empty if all of them were checked in the same way.
+   */
+  public String coverage() {
+    List<String> sentences = new ArrayList<>();
+    if (partlyChecked() > 0 && partlyChecked() < checked) {
+      sentences.add(
+          "%s. This applies to %d of the %d reviews."
+              .formatted(PARTLY_MEASURED, partlyChecked(), checked));
+    }
+    if (checked > 0 && checked < reviews) {
+      sentences.add(
+          "We could not check "
+              + Plural.count(reviews - checked, "more review")
+              + " for any kind of exception.");
+    }
+    return String.join(" ", sentences);
+  }
+
   public int lateReturns() {
     return agencies.stream().mapToInt(OfAgency::late).sum();
   }
@@ -188,7 +221,7 @@ public record ExceptionCounts(
     if (kinds.stream().noneMatch(OfKind::isMeasured)) {
       return "Exceptions were not measured";
     }
-    String share = withException + " of " + Plural.count(reviews, "review");
+    String share = withException + " of " + Plural.count(checked, "review");
     return withEarlier == 0
         ? share + " had an exception, apart from late returns"
         : share

@@ -54,8 +54,11 @@ record ExceptionTable(DraftContext draft, PeriodReportTemplate.Section section, 
     if (counts.withEarlier() > 0) {
       table.note("At least one exception from an earlier year was still unresolved.");
     }
-    if (counts.of(Kind.DEPARTURE).measured() < counts.reviews()) {
+    if (counts.partlyChecked() > 0) {
       table.note(ExceptionCounts.PARTLY_MEASURED + ".");
+    }
+    if (counts.checked() > 0 && counts.checked() < counts.reviews()) {
+      table.note("We could not check some reviews for any kind of exception.");
     }
     return table.figures(headline(some, none, unmeasured), ReportTable.Layout.SENTENCE);
   }
