@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.Owner;
@@ -205,27 +206,28 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
 
   /** Returns whether the person is, or acts for, the task's owner today. */
   public boolean isFor(Task task, PersonId person) {
+    return owners(task).test(person);
+  }
+
+  /** Returns the same test, for use on many people. It works out the task's role only once. */
+  public Predicate<PersonId> owners(Task task) {
     Authority authority = caseFile.authorityAt(assessment.about());
     if (task.owner().isBusinessUnit()) {
-      return authority.isBusinessUnit(person);
+      return authority::isBusinessUnit;
     }
-    if (task.owner().agency().isPresent()
-        && (authority.isIndependentChair(person)
-            || new AccessRules(caseFile, assessment).onlyLeadsContact(person))) {
-      return false;
-    }
-    if (task.kind().isForAgency()) {
-      return !authority.isBusinessUnit(person)
-          && task.owner()
-              .agency()
-              .filter(agency -> authority.represents(person, agency))
-              .isPresent();
-    }
-    return task.owner().is(person)
-        || assessment
-            .review(task.review())
-            .filter(review -> holdsRole(task, review, person, authority))
-            .isPresent();
+    Optional<String> agency = task.owner().agency();
+    Predicate<PersonId> owners =
+        task.kind().isForAgency()
+            ? person ->
+                agency.filter(own -> authority.represents(person, own)).isPresent()
+                    && !authority.isBusinessUnit(person)
+            : roleHolders(task, authority).or(task.owner()::is);
+    return agency.isEmpty()
+        ? owners
+        : owners.and(
+            person ->
+                !authority.isIndependentChair(person)
+                    && !new AccessRules(caseFile, assessment).onlyLeadsContact(person));
   }
 
   /** Returns whether an agency's proposal is this person's to answer, now or after earlier ones. */
@@ -236,9 +238,17 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
         new AgencyTasks(caseFile, assessment, review, step).answerTo(proposal, List.of()), person);
   }
 
-  private boolean holdsRole(Task task, ReviewStatus review, PersonId person, Authority authority) {
+  private Predicate<PersonId> roleHolders(Task task, Authority authority) {
+    return assessment
+        .review(task.review())
+        .map(review -> roleHolders(task, review, authority))
+        .orElse(person -> false);
+  }
+
+  private Predicate<PersonId> roleHolders(Task task, ReviewStatus review, Authority authority) {
+    ReviewRoles roles = new ReviewRoles(caseFile, review);
     if (task.kind() == Task.Kind.ANSWER_REQUEST) {
-      return new ReviewRoles(caseFile, review).isReviewer(person, authority);
+      return person -> roles.isReviewer(person, authority);
     }
     Optional<Owner> role =
         review.step(task.step()).stream()
@@ -246,11 +256,13 @@ public record CaseTasks(CaseFile caseFile, Assessment assessment) {
             .filter(owner -> owner.code().equals(task.owner().code()))
             .findFirst();
     Optional<Framework> version = caseFile.frameworkOf(review);
-    return role.isPresent()
-        && version.isPresent()
-        && role.get()
-            .isHeldBy(person, authority.day(), authority.seats(version.get(), assessment.facts()))
-        && new ReviewRoles(caseFile, review).admits(role.get(), person, authority);
+    if (role.isEmpty() || version.isEmpty()) {
+      return person -> false;
+    }
+    var seats = authority.seats(version.get(), assessment.facts());
+    return person ->
+        role.get().isHeldBy(person, authority.day(), seats)
+            && roles.admits(role.get(), person, authority);
   }
 
   /** A request for more time belongs to the role that may grant it, not to the step's owner. */

@@ -39,11 +39,9 @@ public final class TaskRecipients {
 
   /** A task on a document is personal, so it does not go to a covering colleague. */
   public List<PersonId> of(Task task) {
-    CaseTasks tasks = new CaseTasks(caseFile, assessment);
-    return matching(person -> tasks.isFor(task, person)).stream()
-        .filter(
-            person ->
-                task.kind().isStep() || task.kind().isForAgency() || tasks.isFor(task, person))
+    Predicate<PersonId> isOwner = new CaseTasks(caseFile, assessment).owners(task);
+    return matching(isOwner).stream()
+        .filter(person -> task.kind().isStep() || task.kind().isForAgency() || isOwner.test(person))
         .toList();
   }
 
