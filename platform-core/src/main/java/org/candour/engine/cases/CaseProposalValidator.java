@@ -8,11 +8,14 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LogEvent;
+import org.candour.domain.journal.QuestionEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.journal.Verdict;
 import org.candour.domain.rule.Reason;
@@ -53,10 +56,19 @@ public record CaseProposalValidator(
     List<JournalEntry> entries = new ArrayList<>();
     Authority authority = caseFile.authorityAt(proposal.now());
     OverrideContext override = OverrideContext.of(proposal, authority);
+    Optional<Assessment> ofLastRequest = Optional.empty();
     for (JournalEvent proposed : proposal.events()) {
       CaseFile then = asThen(current, proposed);
+      boolean isRequest = onlyAsks(proposed) && then.equals(current);
       Assessment assessment =
-          entries.isEmpty() && then.equals(caseFile) ? initialAssessment() : assess(then);
+          ofLastRequest
+              .filter(any -> isRequest)
+              .orElseGet(
+                  () ->
+                      entries.isEmpty() && then.equals(caseFile)
+                          ? initialAssessment()
+                          : assess(then));
+      ofLastRequest = Optional.of(assessment).filter(any -> isRequest);
       JournalEvent event = new DocumentBinder(assessment, then.journal()).bind(proposed);
       Optional<Framework> framework = framework(assessment, event);
       if (framework.isEmpty()) {
@@ -102,6 +114,20 @@ public record CaseProposalValidator(
       entries.addAll(adoptions(current));
     }
     return Ruling.of(entries, refused);
+  }
+
+  /**
+   * Whether an event is a question, a reminder or a call. None of these changes a step, so a series
+   * of them shares one assessment. Asking every agency would otherwise assess the case once for
+   * each.
+   */
+  private static boolean onlyAsks(JournalEvent event) {
+    return event instanceof QuestionEvent.QuestionAsked
+        || event instanceof QuestionEvent.QuestionChased
+        || event instanceof LogEvent.TaskChased
+        || (event instanceof AgencyEvent.AgenciesAsked asked
+            && asked.again()
+            && asked.dueOn().isEmpty());
   }
 
   /** Returns the entries that adopt what the new ones have agreed. The step gave the authority. */

@@ -143,9 +143,12 @@ public final class Journal extends AbstractList<JournalEntry> implements RandomA
 
   /** Finds an entry by its sequence number. */
   public Optional<KnownEntry> find(long sequence) {
+    if (sequence < 1) {
+      return Optional.empty();
+    }
     List<KnownEntry> all = known();
     // A whole journal has no gaps, so only a filtered one needs searching.
-    if (sequence >= 1 && sequence <= all.size()) {
+    if (sequence <= all.size()) {
       KnownEntry candidate = all.get((int) sequence - 1);
       if (candidate.sequence() == sequence) {
         return Optional.of(candidate);
