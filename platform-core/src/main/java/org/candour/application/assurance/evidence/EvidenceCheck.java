@@ -46,11 +46,15 @@ final class EvidenceCheck {
   private record Read(EvidenceFile file, String text, boolean whole) {}
 
   /** Creates the check for a review whose texts come from these cases. */
-  EvidenceCheck(RequestContext request, FileTexts fileTexts, List<CaseRow> cases) {
+  EvidenceCheck(
+      RequestContext request,
+      FileTexts fileTexts,
+      List<CaseRow> cases,
+      DisclosureCheck.Prepared others) {
     this.request = request;
     this.fileTexts = fileTexts;
     this.scope = SharedTexts.scopeOutsidePartnership(request, cases);
-    this.check = new DisclosureCheck(request);
+    this.check = new DisclosureCheck(request, others);
   }
 
   Result pass(ReviewEvidence review) {

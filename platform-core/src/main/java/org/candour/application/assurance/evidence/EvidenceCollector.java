@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.DisclosureCheck;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.FileTexts;
 import org.candour.application.common.request.QueryRunner;
@@ -28,6 +29,7 @@ final class EvidenceCollector {
   private final FileTexts fileTexts;
   private final TenantUser user;
   private final EvidenceSelection selection;
+  private final DisclosureCheck.Prepared others = new DisclosureCheck.Prepared();
 
   /** What the summaries say, before any case is opened. */
   private record Outline(
@@ -143,7 +145,7 @@ final class EvidenceCollector {
     log.checked(review);
     return Optional.of(
         new Part(
-            new EvidenceCheck(request, fileTexts, log.casesOf(review)).pass(review),
+            new EvidenceCheck(request, fileTexts, log.casesOf(review), others).pass(review),
             selected,
             lacksFindings));
   }

@@ -41,14 +41,20 @@ public final class DisclosureCheck {
   private final RequestContext request;
   private final PersonId person;
   private final Map<String, CaseIdentifiers> readable = new HashMap<>();
-  private @Nullable Map<CaseRow, CaseIdentifiers> everyCase;
-  private @Nullable Map<String, CaseIdentifiers> everyReferral;
+  private final Prepared prepared;
 
-  // The searches are kept, because a report checks many texts one by one.
-  private final Map<SearchScope.Others, OtherCases> otherCases =
-      new EnumMap<>(SearchScope.Others.class);
-  private final Map<SearchScope.Others, Map<String, Function<IndexedText, List<Hit>>>> referrals =
-      new EnumMap<>(SearchScope.Others.class);
+  /**
+   * The searches for the details of every case and referral, which are built on first use. They are
+   * kept, because one request may check many texts, even in several transactions.
+   */
+  public static final class Prepared {
+    private final Map<SearchScope.Others, OtherCases> otherCases =
+        new EnumMap<>(SearchScope.Others.class);
+    private final Map<SearchScope.Others, Map<String, Function<IndexedText, List<Hit>>>> referrals =
+        new EnumMap<>(SearchScope.Others.class);
+    private @Nullable Map<CaseRow, CaseIdentifiers> everyCase;
+    private @Nullable Map<String, CaseIdentifiers> everyReferral;
+  }
 
   /**
    * What was found in one text.
@@ -78,6 +84,16 @@ public final class DisclosureCheck {
 
   /** Creates the check as another person would see it. */
   public DisclosureCheck(RequestContext request, PersonId person) {
+    this(request, person, new Prepared());
+  }
+
+  /** Creates one of the checks of a request that has a transaction for each. */
+  public DisclosureCheck(RequestContext request, Prepared shared) {
+    this(request, request.person(), shared);
+  }
+
+  private DisclosureCheck(RequestContext request, PersonId person, Prepared prepared) {
+    this.prepared = prepared;
     this.request = request;
     this.person = person;
   }
@@ -207,7 +223,8 @@ public final class DisclosureCheck {
   private List<Search> caseSearches(SearchScope scope, IndexedText text) {
     List<Search> searches = new ArrayList<>();
     for (OtherCases.Case other :
-        otherCases
+        prepared
+            .otherCases
             .computeIfAbsent(scope.others(), unread -> new OtherCases(everyCase(), scope))
             .candidates(text)) {
       CaseRow row = other.row();
@@ -229,10 +246,10 @@ public final class DisclosureCheck {
   }
 
   private Map<CaseRow, CaseIdentifiers> everyCase() {
-    if (everyCase == null) {
-      everyCase = request.data().cases().allIdentifiers();
+    if (prepared.everyCase == null) {
+      prepared.everyCase = request.data().cases().allIdentifiers();
     }
-    return everyCase;
+    return prepared.everyCase;
   }
 
   private CaseIdentifiers readable(CaseRow row) {
@@ -259,7 +276,8 @@ public final class DisclosureCheck {
   private List<Search> referralSearches(SearchScope scope, IndexedText text) {
     var access = ReferralAccess.of(request);
     List<Search> searches = new ArrayList<>();
-    referrals
+    prepared
+        .referrals
         .computeIfAbsent(scope.others(), unread -> searchesOfReferrals(scope))
         .forEach(
             (reference, all) -> {
@@ -279,11 +297,11 @@ public final class DisclosureCheck {
   }
 
   private Map<String, Function<IndexedText, List<Hit>>> searchesOfReferrals(SearchScope scope) {
-    if (everyReferral == null) {
-      everyReferral = request.data().cases().referralIdentifiers(this::entriesOf);
+    if (prepared.everyReferral == null) {
+      prepared.everyReferral = request.data().cases().referralIdentifiers(this::entriesOf);
     }
     Map<String, Function<IndexedText, List<Hit>>> searches = new TreeMap<>();
-    everyReferral.forEach(
+    prepared.everyReferral.forEach(
         (reference, details) ->
             searches.put(reference, distinctive(scope.soughtIn(reference, details))));
     return searches;
