@@ -24,7 +24,6 @@ import org.candour.application.common.request.QueryRunner;
 import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.CaseRow;
-import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
 import org.candour.application.meetings.packs.PackCopyRow.State;
@@ -44,11 +43,6 @@ import org.candour.domain.tenancy.PersonId;
 @SingletonBean
 public class PackPdfGenerator {
   private static final Logger LOG = Logger.getLogger(PackPdfGenerator.class.getName());
-  private static final String LEASE = "packs ";
-
-  /** The lease is renewed with each progress report. Another worker takes over when it expires. */
-  private static final Duration LEASE_DURATION = Duration.ofMinutes(3);
-
   private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(500);
 
   private final Store store;
@@ -98,15 +92,14 @@ public class PackPdfGenerator {
         if (firstWaiting(partnership).isEmpty()) {
           continue;
         }
-        if (!lease(partnership, worker, LEASE_DURATION)) {
+        Optional<PackLease> taken =
+            PackLease.take(store, partnership, worker, PackLease.Timing.USUAL);
+        if (taken.isEmpty()) {
           busy.add(partnership);
           continue;
         }
-        try {
-          firstWaiting(partnership)
-              .ifPresent(pack -> buildOldestRequest(partnership, pack, worker));
-        } finally {
-          lease(partnership, worker, Duration.ZERO);
+        try (PackLease lease = taken.get()) {
+          firstWaiting(partnership).ifPresent(pack -> buildOldestRequest(partnership, pack, lease));
         }
         trigger.trigger(partnership); // at the back of the queue, in case it has more
       }
@@ -122,21 +115,14 @@ public class PackPdfGenerator {
         .findFirst();
   }
 
-  private boolean lease(PartnershipId partnership, String worker, Duration length) {
-    return store.inTransactionWithRetry(
-        tx ->
-            tx.repository(LeaseRepository.class)
-                .tryLease(LEASE + partnership.value(), worker, length));
-  }
-
-  private void buildOldestRequest(PartnershipId partnership, PackRow pack, String worker) {
+  private void buildOldestRequest(PartnershipId partnership, PackRow pack, PackLease lease) {
     store
         .inTransactionWithRetry(
             tx -> tx.repository(PackRepository.class).copies(partnership, pack.id()))
         .stream()
         .filter(copy -> copy.state() == State.WAITS)
         .min(Comparator.comparing(PackCopyRow::asked))
-        .ifPresent(copy -> generateCopy(partnership, reload(partnership, pack), copy, worker));
+        .ifPresent(copy -> generateCopy(partnership, reload(partnership, pack), copy, lease));
   }
 
   /** An unsent pack can be restarted at any time. */
@@ -149,10 +135,10 @@ public class PackPdfGenerator {
 
   /** The request always ends as made or failed. A failed one is retried only if asked for again. */
   private void generateCopy(
-      PartnershipId partnership, PackRow pack, PackCopyRow asked, String worker) {
+      PartnershipId partnership, PackRow pack, PackCopyRow asked, PackLease lease) {
     PackCopyRow ended = asked.failed(PackFailure.INTERNAL);
     try {
-      ended = generate(partnership, pack, asked, worker);
+      ended = generate(partnership, pack, asked, lease);
     } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
       // the message may quote the pack, so it is not logged
       LOG.log(Level.WARNING, "Pack generation failed: {0}", e.getClass().getName());
@@ -176,7 +162,7 @@ public class PackPdfGenerator {
 
   /** Generates what the requester may read today, with blank pages in place of the rest. */
   private PackCopyRow generate(
-      PartnershipId partnership, PackRow pack, PackCopyRow asked, String worker)
+      PartnershipId partnership, PackRow pack, PackCopyRow asked, PackLease lease)
       throws IOException {
     Optional<Found> found = find(partnership, asked.person(), pack);
     if (found.isEmpty()) {
@@ -189,8 +175,8 @@ public class PackPdfGenerator {
           pack,
           before.get(),
           found.get(),
-          reporter(partnership, asked, before.get().slots().size(), worker));
-      return generate(partnership, reload(partnership, pack), asked, worker);
+          reporter(partnership, asked, before.get().slots().size(), lease));
+      return generate(partnership, reload(partnership, pack), asked, lease);
     }
     PackContent content = found.get().content();
     PackParts papers =
@@ -208,7 +194,7 @@ public class PackPdfGenerator {
     PackBooklet builder = booklet(partnership, pack, found.get(), papers);
     Booklet booklet = before.map(builder::on).orElseGet(() -> builder.onNewPages(Optional.empty()));
     Consumer<PdfPrinter.Progress> progress =
-        reporter(partnership, asked, booklet.parts().size(), worker);
+        reporter(partnership, asked, booklet.parts().size(), lease);
     progress.accept(new PdfPrinter.Progress(0, 0));
     List<Printed> printed = new ArrayList<>();
     String file =
@@ -222,7 +208,7 @@ public class PackPdfGenerator {
     if (before.isEmpty() && !saveLayout(partnership, pack, layout)) {
       // another node fixed the page numbers first, or the pack has been restarted
       files.remove(partnership, file);
-      return generate(partnership, reload(partnership, pack), asked, worker);
+      return generate(partnership, reload(partnership, pack), asked, lease);
     }
     return asked.made(
         PackParts.of(content, layout).audienceKey(layout), booklet.parts().size(), file);
@@ -317,11 +303,12 @@ public class PackPdfGenerator {
         part -> !passedOn.contains(part.key()));
   }
 
-  /** Stores the progress and renews the lease, at most twice a second. */
+  /** Stores the progress, at most twice a second. */
   private Consumer<PdfPrinter.Progress> reporter(
-      PartnershipId partnership, PackCopyRow asked, int parts, String worker) {
+      PartnershipId partnership, PackCopyRow asked, int parts, PackLease lease) {
     long[] due = {System.nanoTime()};
     return progress -> {
+      lease.progressed();
       if (System.nanoTime() - due[0] >= 0) {
         due[0] = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
         int percent = Math.max(1, progress.percent()); // 0 means that it has not started
@@ -329,8 +316,7 @@ public class PackPdfGenerator {
             tx -> {
               tx.repository(PackRepository.class)
                   .saveProgress(partnership, asked, progress.parts(), parts, percent);
-              return tx.repository(LeaseRepository.class)
-                  .tryLease(LEASE + partnership.value(), worker, LEASE_DURATION);
+              return true;
             });
       }
     };
