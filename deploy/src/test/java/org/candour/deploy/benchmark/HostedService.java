@@ -106,6 +106,7 @@ public record HostedService(
             new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), TestClock.source());
         casework.backfills().backfillSummaries(MODEL);
         casework.backfills().backfillProtections(MODEL);
+        casework.backfills().backfillWords(MODEL);
         casework.mail().updateInvitations(MODEL);
         new PartnershipCopier(owner).copy(copies, casesEach);
         for (int copy = 1; copy <= copies; copy++) {

@@ -119,7 +119,7 @@ record CaseloadInput(Partnership partnership, Caseload cases) {
                 in.partnership
                     .scrutineer()
                     .pageAt("/scrutiny/joint" + NO_FURTHER_ACTION)
-                    .holds(in.cases.ended().size() + ". The other")),
+                    .holds(in.cases.ended().size() + " cases. The other")),
         read(
             "choosing a joint audit, API",
             in ->
