@@ -228,7 +228,7 @@ class PublicationTest {
     review.signOff("whole");
     review.confirmed("Child A", second);
     done(review.publicPage.turn(review.user("mo"), true));
-    assertThat(missing()).containsExactly("Share version 2, and say so when you publish");
+    assertThat(missing()).containsExactly("Send version 2, and record that you have sent it");
     assertThat(refusal(review.publish(true, ""))).contains("has changed since “Ministry told”");
 
     var publish =
@@ -237,10 +237,25 @@ class PublicationTest {
         new CommandOptions(
             EntryBasis.ACT,
             Optional.empty(),
-            Optional.of("Sent again."),
+            Optional.of("Only a spelling changed."),
             Optional.empty(),
             Optional.empty());
     done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
+  }
+
+  @Test
+  void a_version_that_was_sent_again_is_published_with_no_reason_and_no_second_wait() {
+    review.signedOff("Version one", "whole");
+    review.waitDays(7);
+    long second = review.attachReport("Version two");
+    review.signOff("whole");
+    review.confirmed("Child A", second);
+    done(review.publicPage.turn(review.user("mo"), true));
+
+    done(review.record("mo", PublishingCase.step("notice", Map.of()), CommandOptions.now()));
+
+    assertThat(missing()).isEmpty();
+    done(review.publish(true, ""));
   }
 
   @Test

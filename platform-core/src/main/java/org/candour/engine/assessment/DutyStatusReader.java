@@ -49,10 +49,20 @@ record DutyStatusReader(
     if (type.report().isEmpty()
         || !type.report().get().sentAt().contains(step.id())
         || step.items().anyNumberOfTimes()) {
-      return Optional.empty();
+      return firstNotice(step);
     }
     return review.of(step.id()).stream()
         .filter(known -> known.event() instanceof StepDone && !UnapprovedSending.is(known))
+        .findFirst();
+  }
+
+  /** Nor does sending a later version of a report that is to be published. */
+  private Optional<KnownEntry> firstNotice(Step.Obligation step) {
+    if (review.of(step.id()).size() < 2 || !ReportNotices.canBeRepeated(type, step)) {
+      return Optional.empty();
+    }
+    return review.of(step.id()).stream()
+        .filter(known -> known.event() instanceof StepDone done && done.step().equals(step.id()))
         .findFirst();
   }
 

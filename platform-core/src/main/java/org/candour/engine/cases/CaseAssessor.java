@@ -21,6 +21,7 @@ import org.candour.domain.journal.ReviewEvent.ReviewContinued;
 import org.candour.domain.pathway.PolicyGap;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
@@ -55,6 +56,7 @@ import org.candour.engine.documents.MissingReport;
 import org.candour.engine.progress.DecidedOpening;
 import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.progress.NationalCap;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.reports.ReportSignOff;
 import org.candour.engine.reports.SendingRule;
 import org.candour.engine.retention.RetentionValidator;
@@ -173,6 +175,12 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
         .filter(step -> step.step() instanceof Step.Decision)
         .filter(new InvitedReconsideration(review)::of)
         .forEach(challenged -> challenged.sequence().ifPresent(open::add));
+    review.steps().stream()
+        .filter(
+            step ->
+                PublicationChecklist.awaitsResending(
+                    review, step, index.journal(), LondonTime.dayOf(about)))
+        .forEach(notice -> notice.sequence().ifPresent(open::add));
     return caseFile
         .frameworks()
         .version(review.version())

@@ -25,6 +25,7 @@ import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.MemberResponses;
+import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.reports.SendingRule;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
@@ -325,8 +326,16 @@ record CaseContext(
     return step.state() == StepStatus.State.MET
         && (step.step().signsOffDocument()
             || reviewOf(step)
-                .filter(review -> SendingRule.hasCorrectionToSend(review, step, caseFile.journal()))
+                .filter(
+                    review ->
+                        SendingRule.hasCorrectionToSend(review, step, caseFile.journal())
+                            || awaitsResending(review, step))
                 .isPresent());
+  }
+
+  /** Whether a step sent an earlier version of a report than the one that is to be published. */
+  boolean awaitsResending(ReviewStatus review, StepStatus step) {
+    return PublicationChecklist.awaitsResending(review, step, caseFile.journal(), happened().day());
   }
 
   private void checkReasons(StepStatus step, ValidationResult result) {

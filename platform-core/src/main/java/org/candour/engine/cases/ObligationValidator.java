@@ -220,7 +220,10 @@ final class ObligationValidator {
         || context
             .assessment()
             .review(stepDone.review())
-            .filter(review -> SendingRule.isOwedAgain(review, status, context.caseFile().journal()))
+            .filter(
+                review ->
+                    SendingRule.isOwedAgain(review, status, context.caseFile().journal())
+                        || context.awaitsResending(review, status))
             .isPresent();
   }
 

@@ -24,13 +24,15 @@ import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReportNotices;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 
 /**
  * Works out the actions available on each step, with every reason that currently blocks them.
  *
- * @param needsReconsidering the sequence numbers of the decisions that need reconsidering
+ * @param needsReconsidering the sequence numbers of the decisions that need reconsidering, and of
+ *     the sendings of a report that has since changed
  */
 record OfferBuilder(
     Framework framework,
@@ -55,6 +57,10 @@ record OfferBuilder(
           && (duty.items().anyNumberOfTimes()
               || (duty.signsOffDocument() && needsReconsidering(status)))) {
         offers.add(offer(Act.DO, status, duty.taskName(), plain(duty)));
+      } else if (step instanceof Step.Obligation duty
+          && needsReconsidering(status)
+          && ReportNotices.canBeRepeated(type, duty)) {
+        offers.add(offer(Act.DO, status, duty.taskName() + " again", plain(duty)));
       }
       if (step instanceof Step.Endorsement endorsement && needsReconsidering(status)) {
         offers.add(

@@ -15,6 +15,7 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.RequestedChanges;
 import org.candour.engine.assessment.ReviewJournalIndex;
@@ -123,12 +124,15 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
         .toList();
   }
 
-  /** Whether a step was completed while only other versions were attached, or signed off. */
+  /** Whether a step was last completed while only other versions were attached, or signed off. */
   public boolean cameAfter(DocumentVersion version, StepStatus step) {
+    Optional<KnownEntry> repeat = lastRepeatOf(step);
+    long sequence = repeat.map(KnownEntry::sequence).or(step::sequence).orElse(0L);
+    EventTime when = repeat.map(KnownEntry::happened).or(step::met).orElseThrow();
     List<KnownEntry> earlier =
         entries.stream()
-            .filter(known -> known.sequence() < step.sequence().orElse(0L))
-            .filter(known -> !known.happened().day().isAfter(step.met().orElseThrow().day()))
+            .filter(known -> known.sequence() < sequence)
+            .filter(known -> !known.happened().day().isAfter(when.day()))
             .toList();
     ReviewDocuments then = new ReviewDocuments(review, earlier);
     return Stream.concat(
@@ -136,6 +140,16 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
             signOffs(version.document()).stream()
                 .map(at -> then.approvedAt(at, version.document())))
         .anyMatch(versions -> !versions.isEmpty() && !versions.contains(version));
+  }
+
+  /** A step that sent a report keeps the date of its first sending, however often it is sent. */
+  private Optional<KnownEntry> lastRepeatOf(StepStatus step) {
+    Optional<ReviewStepKey> key = Optional.of(new ReviewStepKey(review.review(), step.step().id()));
+    return entries.stream()
+        .filter(known -> known.sequence() > step.sequence().orElse(Long.MAX_VALUE))
+        .filter(known -> known.isActive() && known.event() instanceof ProgressEvent.StepDone)
+        .filter(known -> ReviewStepKey.from(known.event()).equals(key))
+        .reduce((earlier, later) -> later);
   }
 
   /**

@@ -23,6 +23,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReportNotices;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
@@ -47,8 +48,8 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   /**
    * One requirement.
    *
-   * @param step the step that meets it; empty for a document, its comments, a hold or a waiting
-   *     period
+   * @param step the step that meets it; empty for a document, its comments, a waiting period or a
+   *     hold that no step lifts
    */
   public record Item(String name, State state, String detail, Optional<String> step, Rule rule) {}
 
@@ -91,32 +92,72 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
     Family family =
         Family.of(caseFile.journal(), Instant.MAX)
             .withFacts(facts, caseFile.frameworkOf(review).orElseThrow());
-    if (!step.isDone()
-        && review.steps().stream().anyMatch(this::isAboutTheFinishedReport)
-        && caseFile.contacts().overlooksAdult(family, today)) {
-      holds.add(hold("Contact the subject, or say why you will not", Contacts.ADULT_OVERLOOKED));
-    }
+    review.steps().stream()
+        .filter(other -> !step.isDone() && isAboutTheFinishedReport(other))
+        .findFirst()
+        .filter(any -> caseFile.contacts().overlooksAdult(family, today))
+        .ifPresent(
+            contact ->
+                holds.add(
+                    hold(
+                        "Contact the subject, or say why you will not",
+                        Contacts.ADULT_OVERLOOKED,
+                        contact.step())));
     ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
-    Optional<DocumentVersion> issued = report().flatMap(documents::issued);
-    List<OutsideApproval> toAmend = approvalsOnceAmended();
-    for (OutsideApproval approval : awaitingAmendment(toAmend, documents)) {
+    for (OutsideApproval approval : awaitingAmendment(approvalsOnceAmended(), documents)) {
       holds.add(
           hold(
               "Attach the amended report and have it signed off, or say why there is no need",
               "“"
                   + approval.reply().name()
-                  + "” asks for changes, and no newer version has been signed off."));
+                  + "” asks for changes, and no newer version has been signed off.",
+              approval.reply()));
     }
-    for (StepStatus other : review.steps()) {
-      if (issued.isPresent()
-          && gaveNotice(other)
-          && toAmend.stream().noneMatch(approval -> approval.includes(other.step().id()))
-          && documents.cameAfter(issued.get(), other)) {
-        String name = "Share version " + issued.get().number() + ", and say so when you publish";
-        holds.add(hold(name, "The report has changed since “" + other.step().doneName() + "”."));
-      }
+    for (StepStatus notice : outdatedNotices(documents)) {
+      int version = report().flatMap(documents::issued).orElseThrow().number();
+      holds.add(
+          new Item(
+              "Send version " + version + ", and record that you have sent it",
+              State.MISSING,
+              "The report has changed since “" + notice.step().doneName() + "”.",
+              Optional.of(notice.step().id()),
+              notice.step().rule().at(Enforcement.REFUSE_UNLESS_REASON)));
     }
     return holds;
+  }
+
+  /** Returns the steps that sent an earlier version than the one that is to be published. */
+  private List<StepStatus> outdatedNotices(ReviewDocuments documents) {
+    Optional<DocumentVersion> issued = report().flatMap(documents::issued);
+    if (issued.isEmpty()) {
+      return List.of();
+    }
+    List<OutsideApproval> toAmend = approvalsOnceAmended();
+    return review.steps().stream()
+        .filter(this::gaveNotice)
+        .filter(
+            other -> toAmend.stream().noneMatch(approval -> approval.includes(other.step().id())))
+        .filter(other -> documents.cameAfter(issued.get(), other))
+        .toList();
+  }
+
+  /** Whether a step can be recorded again, because it holds up a publication until then. */
+  public static boolean awaitsResending(
+      ReviewStatus review, StepStatus notice, List<JournalEntry> journal, LocalDate today) {
+    return notice.state() == StepStatus.State.MET
+        && ReportNotices.canBeRepeated(review.type(), notice.step())
+        && review.steps().stream()
+            .filter(
+                other ->
+                    other.state() != StepStatus.State.NOT_ASKED
+                        && PublicationRules.of(other.step())
+                            .filter(rules -> !rules.toEveryAgency())
+                            .isPresent())
+            .map(other -> new PublicationChecklist(review, other, today))
+            .flatMap(
+                checklist ->
+                    checklist.outdatedNotices(ReviewDocuments.of(review, journal)).stream())
+            .anyMatch(outdated -> outdated.step().id().equals(notice.step().id()));
   }
 
   /** Returns the report, if an outside body asked for changes that have not been signed off. */
@@ -205,12 +246,17 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
   }
 
   private Item hold(String name, String detail) {
+    return hold(name, detail, step.step());
+  }
+
+  /** Publishing in spite of a hold sets aside the rule of the step that asked for the work. */
+  private static Item hold(String name, String detail, Step asking) {
     return new Item(
         name,
         State.MISSING,
         detail,
         Optional.empty(),
-        step.step().rule().at(Enforcement.REFUSE_UNLESS_REASON));
+        asking.rule().at(Enforcement.REFUSE_UNLESS_REASON));
   }
 
   private Item document(ReviewDocument document, ReleasableFiles files) {

@@ -24,6 +24,7 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGraph;
+import org.candour.domain.rule.RuleId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
@@ -91,12 +92,18 @@ class OutsideApprovalTest {
       return Engine.assess(played.caseFile(), played.now(), played.now());
     }
 
-    List<String> holds() {
+    private Stream<PublicationChecklist.Item> held() {
       return new PublicationChecklist(played.status(), played.status("publication"), today())
           .holds(played.caseFile(), assessment().facts()).stream()
-              .map(PublicationChecklist.Item::name)
-              .filter(name -> !name.startsWith("Contact the subject"))
-              .toList();
+              .filter(hold -> !hold.name().startsWith("Contact the subject"));
+    }
+
+    List<String> holds() {
+      return held().map(PublicationChecklist.Item::name).toList();
+    }
+
+    List<RuleId> heldBy() {
+      return held().map(hold -> hold.rule().id()).toList();
     }
 
     /** Returns what each decision at the sign-off skipped, oldest first. */
@@ -303,7 +310,7 @@ class OutsideApprovalTest {
     sent.take(sent.signOff(), "signed-off");
 
     assertThat(sent.state(REPLY)).isEqualTo(StepStatus.State.MET);
-    assertThat(sent.holds()).singleElement().asString().startsWith("Share version");
+    assertThat(sent.holds()).singleElement().asString().startsWith("Send version");
   }
 
   @ParameterizedTest
@@ -373,8 +380,65 @@ class OutsideApprovalTest {
     }
     toldLater.take("commissioner-told", "");
 
-    assertThat(sent.holds()).containsExactly("Share version 2, and say so when you publish");
+    assertThat(sent.holds()).containsExactly("Send version 2, and record that you have sent it");
     assertThat(toldLater.holds()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("withDeathReviews")
+  void takes_a_second_sending_only_while_the_report_has_changed_since_the_last(String policy) {
+    Sent sent = Sent.under(policy);
+    Step notice = sent.type.step("commissioner-told").orElseThrow();
+    sent.take(notice.id(), "");
+    StepStatus first = sent.played.status(notice.id());
+    assertThat(sent.played.accepts(notice, "")).isFalse();
+    sent.take(REPLY, "amend");
+    assertThat(sent.heldBy()).containsExactly(sent.type.step(REPLY).orElseThrow().rule().id());
+
+    for (int round = 0; round < 2; round++) {
+      sent.played.waitDays(3);
+      sent.attach(REPORT);
+      assertThat(sent.played.accepts(notice, "")).as("before the sign-off").isFalse();
+      sent.take(sent.signOff(), "signed-off");
+      assertThat(sent.heldBy()).containsExactly(notice.rule().id());
+      assertThat(sent.played.status().offers()).anyMatch(offer -> offer.step().equals(notice.id()));
+      assertThat(sent.played.accepts(notice, "")).isTrue();
+      List<Object> figures = sent.figures();
+
+      sent.take(notice.id(), "");
+
+      assertThat(sent.holds()).isEmpty();
+      assertThat(sent.played.accepts(notice, "")).isFalse();
+      assertThat(sent.played.status(notice.id()).met()).isEqualTo(first.met());
+      assertThat(sent.figures()).isEqualTo(figures);
+    }
+  }
+
+  @Test
+  void keeps_an_approval_when_a_later_version_is_sent_to_the_body_that_gave_it() {
+    Sent sent = Sent.under("templates/children-and-adults");
+    sent.take(REPLY, "publish");
+    sent.played.waitDays(3);
+    sent.attach(REPORT);
+    sent.take(sent.signOff(), "signed-off");
+
+    sent.take(SENT, "");
+
+    assertThat(sent.holds()).isEmpty();
+    assertThat(sent.played.status(REPLY).outcome()).contains("publish");
+    assertThat(sent.assessment().findings()).isEmpty();
+  }
+
+  @Test
+  void does_not_take_a_version_that_was_sent_before_the_reply_for_the_amendment() {
+    Sent sent = Sent.under("templates/children-and-adults");
+    sent.attach(REPORT);
+    sent.take(sent.signOff(), "signed-off");
+    sent.take(SENT, "");
+
+    sent.take(REPLY, "amend");
+
+    assertThat(sent.holds()).singleElement().asString().startsWith("Attach the amended report");
   }
 
   @Test

@@ -653,4 +653,15 @@ class PublicationPagesTest {
       FileResults results, List<String> files, FileResults.Work<String> work) throws Exception {
     return results.get(files, "", String.class, String::length, work);
   }
+
+  @Test
+  void links_to_the_form_that_records_a_second_sending() {
+    review.signedOff("Version one", "whole");
+    assertThat(tab("mo")).doesNotContain("/steps/notice/do");
+
+    review.attachReport("Version two");
+    review.signOff("whole");
+
+    assertThat(tab("mo")).containsSubsequence("/steps/notice/do", "Send version 2");
+  }
 }

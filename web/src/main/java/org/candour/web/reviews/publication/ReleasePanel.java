@@ -17,6 +17,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.progress.ReviewName;
@@ -321,10 +323,25 @@ public record ReleasePanel(
     return new ChecklistLine(
         item.name(),
         item.detail(),
-        !done && item.step().isPresent() ? CaseHeader.url(view) + "/steps" : "",
+        item.step().filter(any -> !done).map(step -> url(view, release.review(), step)).orElse(""),
         tag.text(),
         tag.colour(),
         ReasonView.of(item.rule()));
+  }
+
+  /** A step that is to be recorded again has no task, so the link is to its form. */
+  private static String url(CaseView view, ReviewStatus review, String step) {
+    boolean again =
+        review.step(step).filter(StepStatus::isDone).isPresent()
+            && review.offers().stream()
+                .anyMatch(
+                    offer ->
+                        offer.step().equals(step)
+                            && offer.act() == Offer.Act.DO
+                            && view.isTheirs(review.review(), offer));
+    return again
+        ? CaseHeader.stepsUrl(CaseHeader.url(view), review.review()) + Urls.of(step, "do")
+        : CaseHeader.url(view) + "/steps";
   }
 
   private static Published published(PublicationView view, ReleaseView release, ReleaseRow row) {
