@@ -177,7 +177,7 @@ class CaseEntryDescriptionsTest {
       70 Comment on a document accepted | It answers entry 7.
       71 Family contact named | Mo Field.
       72 Contact details recorded | Sam Reed (father).
-      73 Contact recorded: Return what you hold | Sam Reed (father).
+      73 Outcome recorded: Return what you hold | Sam Reed (father).
       74 Contact noted
       75 Promise made to the family, due 1 April 2026 | Sam Reed (father).
       76 Promise to the family closed | Sam Reed (father).

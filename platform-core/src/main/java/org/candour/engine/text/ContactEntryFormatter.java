@@ -2,9 +2,12 @@ package org.candour.engine.text;
 
 import java.util.Optional;
 import org.candour.domain.criteria.Meanings;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.validation.Journal;
@@ -39,7 +42,7 @@ record ContactEntryFormatter(CaseNames names, Journal history) {
 
   private String title(ContactEvent event) {
     if (event instanceof ContactEvent.ContactMade made) {
-      return "Contact recorded: " + names.step(made.review(), made.step());
+      return title(made);
     }
     if (event instanceof ContactEvent.PromiseMade promise) {
       return "Promise made to the family, due " + LondonTime.format(promise.dueOn());
@@ -50,6 +53,19 @@ record ContactEntryFormatter(CaseNames names, Journal history) {
     return event instanceof ContactEvent.ContactNoted
         ? "Contact noted"
         : "Contact details recorded";
+  }
+
+  /** A step's name says that it was done, so any other outcome is given after its instruction. */
+  private String title(ContactEvent.ContactMade made) {
+    String outcome = ContactFields.outcomeOf(made);
+    if (outcome.equals(ContactFields.DONE)) {
+      return "Contact recorded: " + names.step(made.review(), made.step());
+    }
+    String task =
+        names.findStep(made.review(), made.step()).map(Step::taskName).orElse(made.step());
+    return outcome.isEmpty()
+        ? "Outcome recorded: " + task
+        : task + ": " + ContactFields.OUTCOME_FIELD.displayText(new Value.Choice(outcome));
   }
 
   private Optional<String> name(String member) {
