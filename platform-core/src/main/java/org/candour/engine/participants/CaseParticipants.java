@@ -35,7 +35,6 @@ import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.documents.Comments;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -234,7 +233,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   }
 
   private Stream<Involvement> commenters(ReviewStatus review, Framework framework) {
-    if (!Comments.isAnyCirculated(caseFile.journal())) {
+    if (caseFile.journal().stream().noneMatch(entry -> entry.event() instanceof CommentEvent)) {
       return Stream.empty();
     }
     return caseFile

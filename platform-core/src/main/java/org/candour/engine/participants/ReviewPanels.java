@@ -2,6 +2,7 @@ package org.candour.engine.participants;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
@@ -39,13 +40,16 @@ public record ReviewPanels(CaseFile caseFile, ReviewStatus review) {
    * that access lasts. Later changes do not alter who was a guest at an earlier meeting.
    */
   public List<PersonId> guestsOf(String body, EventTime when) {
-    boolean isPanel =
-        review.type().steps().stream().anyMatch(step -> groupOf(step).equals(Optional.of(body)));
-    return isPanel
+    return isPanelOf(review.type(), body)
         ? AccessRecord.of(caseFile.journal().asOf(when.last())).panelGuestsOn(when.day()).stream()
             .filter(person -> !caseFile.appointments().heldBy(person, when.day()).isEmpty())
             .toList()
         : List.of();
+  }
+
+  /** Whether a group is the panel of a type of review, and so can have guests. */
+  public static boolean isPanelOf(ReviewType type, String body) {
+    return type.steps().stream().anyMatch(step -> groupOf(step).equals(Optional.of(body)));
   }
 
   private static Optional<String> groupOf(Step step) {

@@ -86,9 +86,20 @@ public record HomePage(
         meetings(view),
         sent(view),
         contacts(view),
-        caller.role() == PrimaryRole.BUSINESS_UNIT
-            ? List.of()
-            : PartnershipLinks.outsideMenu(caller));
+        more(view, base));
+  }
+
+  /** An agency contact's menu has no meetings, because few of them are invited to any. */
+  private static List<Link> more(HomeToday view, String base) {
+    PrimaryRole role = view.caller().role();
+    if (role == PrimaryRole.BUSINESS_UNIT) {
+      return List.of();
+    }
+    List<Link> links = new ArrayList<>(PartnershipLinks.outsideMenu(view.caller()));
+    if (role == PrimaryRole.AGENCY_CONTACT && !view.meetings().isEmpty()) {
+      links.add(Link.to("Meetings", base + "/meetings"));
+    }
+    return links;
   }
 
   private static Tasks tasks(HomeToday view, String base) {
