@@ -13,6 +13,7 @@ import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.cases.returns.ReturnViewFixture;
+import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ContactEvent;
@@ -58,7 +59,8 @@ class LimitedCasePageTest {
     return TestPageRenderer.page(
         "cases/limited.vm",
         Page.of(view.caller(), MenuSection.CASES, "Information request").withoutNavigation(),
-        LimitedCasePage.of(CaseTaskList.of(view), requests, Optional.of(MANAGER)));
+        LimitedCasePage.of(
+            CaseTaskList.of(view), requests, Optional.of(MANAGER), Optional.empty()));
   }
 
   @ParameterizedTest
@@ -110,6 +112,27 @@ class LimitedCasePageTest {
             Map.of("promise", new Value.Text("Ring back."))));
     assertThat(render(fixture.seenBy(lead)))
         .containsPattern(inOrder("Your tasks", "/contacts\"", "Due tomorrow"))
+        .doesNotContain("You do not need to do anything");
+  }
+
+  @Test
+  void shows_the_family_contact_what_is_owed_to_the_family() {
+    CasePageFixture fixture =
+        CasePageFixture.withStep("dudley", "reviewer-commissioned")
+            .doneOutside("reviewer-commissioned");
+    PersonId lead = fixture.contactFor("icb");
+    fixture.with(
+        new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Ann Reed"))),
+        new ContactEvent.FamilyContactNamed(lead));
+    CaseView view = fixture.seenBy(lead);
+    var family = Optional.of(ContactsView.of(view, fixture.caseFile(), List.of()));
+
+    assertThat(
+            TestPageRenderer.page(
+                "cases/limited.vm",
+                Page.of(view.caller(), MenuSection.CASES, "Case"),
+                LimitedCasePage.of(CaseTaskList.of(view), List.of(), Optional.empty(), family)))
+        .contains("Contact is owed to the family")
         .doesNotContain("You do not need to do anything");
   }
 

@@ -126,6 +126,7 @@ class SiblingPagesTest {
                 LimitedCasePage.of(
                     CaseTaskList.of(view),
                     LimitedCasePageTest.request(view, "education").stream().toList(),
+                    Optional.empty(),
                     Optional.empty())))
         .containsSubsequence(
             "Evie Hartwell", "born 10 March 2023", "Oscar Hartwell", "born 3 September 2018")

@@ -19,6 +19,7 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.form.Option;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.AccessEngine;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.validation.Authority;
 
@@ -42,6 +43,14 @@ public record ContactService(QueryRunner queries) {
         (request, opened) ->
             view(request, opened).flatMap(view -> buildLetter(request, view, member, letter)),
         (request, row, shown) -> request.logPaper(letter.title(), row.id()));
+  }
+
+  /** Returns the names of the tasks that the caller owes the family, as its contact in a case. */
+  public static List<String> owedByCaller(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    return Contacts.lead(opened.caseFile().journal()).equals(Optional.of(request.person()))
+        ? view(request, opened).map(ContactsView::owedByReader).orElse(List.of())
+        : List.of();
   }
 
   private static Optional<ContactsView> view(

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.form.Option;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -86,6 +87,27 @@ public record ContactsView(
   /** Returns the steps that are owed to a person now, in the framework's order. */
   public List<StepProgress> owedTo(Contact person) {
     return steps.stream().filter(step -> step.owedTo().contains(person)).toList();
+  }
+
+  /**
+   * Returns the names of the tasks that are owed to the family now, if the reader is the family
+   * contact. The business unit has them as its own tasks, so its members get none.
+   */
+  public List<String> owedByReader() {
+    Caller caller = caseView.caller();
+    if (caller.inBusinessUnit()
+        || !lead.equals(Optional.of(caller.user().person()))
+        || !isEditable()) {
+      return List.of();
+    }
+    return steps.stream()
+        .filter(
+            step ->
+                step.owedTo().stream()
+                    .anyMatch(person -> !person.isPractitioner() && !isPaused(person)))
+        .map(step -> step.status().step().taskName())
+        .distinct()
+        .toList();
   }
 
   /**

@@ -56,7 +56,7 @@ public class CaseController extends AbstractPageController {
     }
     Page frame = CaseHeader.page(caller, view.title());
     if (view.isLimited()) {
-      return showLimited(overview.tasks());
+      return showLimited(overview);
     }
     if (view.assessment().reviews().isEmpty()) {
       // A referral without effect has no review to summarise. The list of steps says what to do.
@@ -101,7 +101,8 @@ public class CaseController extends AbstractPageController {
                     matter, view, matterService.openableCases(view.caller().user(), matter)));
   }
 
-  private Response showLimited(CaseTaskList tasks) {
+  private Response showLimited(CaseOverviewService.CaseOverview overview) {
+    CaseTaskList tasks = overview.tasks();
     CaseView view = tasks.view();
     Caller caller = view.caller();
     List<ReturnView> requests =
@@ -113,7 +114,11 @@ public class CaseController extends AbstractPageController {
             caller, MenuSection.CASES, requests.isEmpty() ? view.title() : "Information request");
     Page layout = CaseHeader.forSoleRequest(frame, view, homeService);
     LimitedCasePage page =
-        LimitedCasePage.of(tasks, requests, homeService.contact(caller.user(), view.reference()));
+        LimitedCasePage.of(
+            tasks,
+            requests,
+            homeService.contact(caller.user(), view.reference()),
+            overview.contacts());
     return matterPage(view)
         .map(
             matter ->

@@ -99,7 +99,8 @@ public record CaseOverviewBuilder(
                     commission -> commission.ownReview() && commission.id().equals(review.review()))
                 .flatMap(commission -> RequestLine.all(view(), commission).stream())
                 .toList(),
-            contacts.flatMap(FamilyContactCard::of).stream().toList()),
+            contacts.flatMap(FamilyContactCard::of).stream().toList(),
+            contacts.map(ContactsView::owedByReader).orElse(List.of())),
         WhereWeAre.of(view()),
         new CaseNotices(view(), head.base()).links(),
         LinkedCaseLine.all(background.linked(), view().caller()),

@@ -89,5 +89,6 @@ public record CasePage(
       List<DraftCard> draft,
       List<ReviewerCard> reviewer,
       List<RequestLine> requests,
-      List<FamilyContactCard> familyContact) {}
+      List<FamilyContactCard> familyContact,
+      List<String> owedToFamily) {}
 }

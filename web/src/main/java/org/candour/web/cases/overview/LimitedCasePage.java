@@ -8,6 +8,7 @@ import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.contacts.ContactsView;
 import org.candour.application.work.home.CaseTaskList;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.journal.JournalEntry;
@@ -43,6 +44,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  * @param caption the agency that is asked, or else the case reference
  * @param purpose why they are being asked; empty if there is no request
  * @param tasks their tasks other than the requests
+ * @param owedToFamily the names of the tasks that they owe as the family contact
  * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
  * @param replied whether their agency has sent a return
@@ -57,6 +59,7 @@ public record LimitedCasePage(
     List<AgencyRequestCard> requests,
     PeopleConcerned about,
     List<OverviewTask> tasks,
+    List<String> owedToFamily,
     List<Outcome> outcomes,
     List<Link> reports,
     List<Link> sent,
@@ -70,7 +73,10 @@ public record LimitedCasePage(
   public record Outcome(String label, String decided) {}
 
   public static LimitedCasePage of(
-      CaseTaskList own, List<ReturnView> returns, Optional<BusinessUnitContact> contact) {
+      CaseTaskList own,
+      List<ReturnView> returns,
+      Optional<BusinessUnitContact> contact,
+      Optional<ContactsView> family) {
     CaseView view = own.view();
     List<OverviewTask> tasks = OverviewTask.all(own);
     CaseHeader head = CaseHeader.of(view, "");
@@ -88,6 +94,7 @@ public record LimitedCasePage(
                 task ->
                     requests.stream().noneMatch(request -> request.href().startsWith(task.href())))
             .toList(),
+        family.map(ContactsView::owedByReader).orElse(List.of()),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         reports(view),
         sent(view, head.base()),

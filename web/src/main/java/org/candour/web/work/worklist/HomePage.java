@@ -38,6 +38,7 @@ public record HomePage(
     List<DeskSection> desk,
     List<Elsewhere> elsewhere,
     Meetings meetings,
+    List<OwedContact> owedContact,
     List<SentReturn> sent,
     List<ContactCard> contact,
     List<Link> more) {
@@ -51,6 +52,9 @@ public record HomePage(
 
   /** The user's next meeting, if there is one, and those after it. */
   public record Meetings(List<MeetingCard> next, List<LaterMeeting> later) {}
+
+  /** A case in which the user is the family contact, and the tasks that are owed to its family. */
+  public record OwedContact(String reference, String base, List<String> tasks) {}
 
   /** A case in which the user's agency has sent a return. */
   public record SentReturn(String reference, String href, String day) {}
@@ -84,6 +88,7 @@ public record HomePage(
         view.desk().map(desk -> DeskSection.of(view, desk)).stream().toList(),
         elsewhere.isEmpty() ? List.of() : List.of(Elsewhere.of(elsewhere)),
         meetings(view),
+        owedContact(view),
         sent(view),
         contacts(view),
         more(view, base));
@@ -119,6 +124,18 @@ public record HomePage(
     WorkPage.Tab tab =
         view.desk().map(desk -> WorkPage.Tab.of(desk.whose())).orElse(WorkPage.Tab.MINE);
     return new Tasks(tasks, Link.to(text, base + "/work" + tab.query(ListRows.WorkFilter.Due.ALL)));
+  }
+
+  private static List<OwedContact> owedContact(HomeToday view) {
+    return view.cases().stream()
+        .filter(own -> !own.owedToFamily().isEmpty())
+        .map(
+            own ->
+                new OwedContact(
+                    own.reference(),
+                    CaseHeader.url(view.caller(), own.reference()),
+                    own.owedToFamily()))
+        .toList();
   }
 
   private static List<SentReturn> sent(HomeToday view) {

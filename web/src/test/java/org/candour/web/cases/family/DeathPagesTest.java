@@ -106,7 +106,10 @@ class DeathPagesTest {
                 + " on 12 March 2026, which became known on 16 March 2026. An earlier notice was given on ");
     assertThat(
             LimitedCasePage.of(
-                    CaseTaskList.of(fixture.seenBy(contact)), List.of(), Optional.empty())
+                    CaseTaskList.of(fixture.seenBy(contact)),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty())
                 .about()
                 .people())
         .filteredOn(person -> person.description().contains("Has died"))

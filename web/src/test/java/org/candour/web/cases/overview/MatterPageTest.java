@@ -74,7 +74,8 @@ class MatterPageTest {
             CaseHeader.subpage(view, view.title()),
             new MatterPage.Limited(
                 matter(view),
-                LimitedCasePage.of(CaseTaskList.of(view), List.of(), Optional.empty())));
+                LimitedCasePage.of(
+                    CaseTaskList.of(view), List.of(), Optional.empty(), Optional.empty())));
 
     assertThat(html)
         .contains("Invented &lt;b&gt;words")
