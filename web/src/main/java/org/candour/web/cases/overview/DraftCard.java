@@ -1,5 +1,6 @@
 package org.candour.web.cases.overview;
 
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.ReviewDocument;
@@ -21,7 +22,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
  */
 public record DraftCard(String title, String href, String summary, String unanswered) {
 
-  /** Returns the last of the review's documents that has a version and is not yet signed off. */
+  /** Returns the draft from the latest step that has one. A step lists its main document first. */
   static Optional<DraftCard> of(ReviewStatus review, CaseView view) {
     ReviewDocuments documents =
         new ReviewDocuments(
@@ -29,18 +30,28 @@ public record DraftCard(String title, String href, String summary, String unansw
             Journal.of(view.history()).known().stream()
                 .filter(known -> view.showsAnswers(known.sequence()))
                 .toList());
-    return ReviewDocument.of(review.type()).stream()
-        .filter(
-            document -> documents.signOffs(document.id()).stream().anyMatch(step -> !step.isDone()))
-        .flatMap(
+    List<ReviewDocument> drafts =
+        ReviewDocument.of(review.type()).stream()
+            .filter(document -> awaitsSignOff(document, documents))
+            .toList();
+    return drafts.stream()
+        .filter(document -> document.step().equals(drafts.get(drafts.size() - 1).step()))
+        .findFirst()
+        .map(
             document ->
-                documents
-                    .latest(document.id(), Optional.empty())
-                    .map(
-                        version ->
-                            of(document, version, Comments.on(documents, document.id()), view))
-                    .stream())
-        .reduce((earlier, later) -> later);
+                of(
+                    document,
+                    documents.latest(document.id(), Optional.empty()).orElseThrow(),
+                    Comments.on(documents, document.id()),
+                    view));
+  }
+
+  private static boolean awaitsSignOff(ReviewDocument document, ReviewDocuments documents) {
+    Optional<DocumentVersion> latest = documents.latest(document.id(), Optional.empty());
+    return latest.isPresent()
+        && (documents.signOffs(document.id()).stream().anyMatch(step -> !step.isDone())
+            || documents.laterVersions().stream()
+                .anyMatch(later -> later.version().equals(latest.get())));
   }
 
   private static DraftCard of(
@@ -56,7 +67,7 @@ public record DraftCard(String title, String href, String summary, String unansw
         document.name() + ", version " + version.number(),
         DocumentUrls.page(view, comments.review(), document.id()),
         PersonNames.nameOf(view.names(), version.attached().by().person())
-            + " sent it on "
+            + " attached it on "
             + CaseDates.brief(
                 version.attached().happened().day(), LondonTime.dayOf(view.assessment().about()))
             + "."
