@@ -54,6 +54,14 @@ public final class AmendmentTask {
         .findFirst();
   }
 
+  /** Returns the reply that asks for a document to be amended, until that is signed off. */
+  public static Optional<StepStatus> replyAbout(
+      ReviewDocument document, ReviewStatus review, List<JournalEntry> journal, LocalDate today) {
+    return request(review, journal, today)
+        .filter(request -> request.report().id().equals(document.id()))
+        .map(Request::reply);
+  }
+
   /** Returns the report that a task is to amend; empty for any other task. */
   public static Optional<ReviewDocument> reportOf(
       Task task, Assessment assessment, List<JournalEntry> journal) {

@@ -1,5 +1,6 @@
 package org.candour.web.cases;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
@@ -24,6 +26,8 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.progress.ReviewName;
+import org.candour.engine.tasks.AmendmentTask;
+import org.candour.engine.validation.Journal;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.common.form.AnswerLine;
 
@@ -106,6 +110,40 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
             document -> ReviewDocuments.of(review, view.history()).sentBackBy(document).stream())
         .distinct()
         .map(entry -> of(view, review, asDecided(view, review, entry)));
+  }
+
+  /** Returns the decision or the outside body's reply that asks for changes to a document. */
+  public static List<EarlierDecision> askingForChanges(
+      CaseView view, ReviewStatus review, ReviewDocument document) {
+    LocalDate today = LondonTime.dayOf(view.assessment().about());
+    return ReviewDocuments.of(review, view.history())
+        .sentBackBy(document)
+        .map(entry -> asDecided(view, review, entry))
+        .or(() -> AmendmentTask.replyAbout(document, review, view.history(), today))
+        .map(decision -> of(view, review, decision).withMissingLetters(view, review, decision))
+        .stream()
+        .toList();
+  }
+
+  /** Says that a reply had no letter, so that the letter of an earlier one is not taken for it. */
+  private EarlierDecision withMissingLetters(CaseView view, ReviewStatus review, StepStatus reply) {
+    List<AnswerLine> lines = new ArrayList<>(answers);
+    reply
+        .sequence()
+        .filter(view::showsAnswers)
+        .filter(any -> OutsideApproval.repliedAt(review.type(), reply.step().id()).isPresent())
+        .flatMap(Journal.of(view.history())::find)
+        .ifPresent(
+            entry ->
+                reply.step().questions().stream()
+                    .filter(PathwayQuestion::isDocument)
+                    .map(PathwayQuestion::field)
+                    .filter(field -> !entry.event().answers().containsKey(field.id()))
+                    .forEach(
+                        field ->
+                            lines.add(
+                                new AnswerLine(field.label(), "None came with this reply."))));
+    return new EarlierDecision(name, outcome, made, lines);
   }
 
   /** Sending back reopens the sign-off, so its present status no longer holds the decision. */

@@ -56,7 +56,7 @@ public record DocumentView(
       String by,
       List<Decision> decisions) {}
 
-  /** A step that signed a version off, or sent it back. */
+  /** A step that signed a version off or sent it back, or the reply that it came with. */
   public record Decision(String step, String outcome, LocalDate on) {}
 
   /**

@@ -15,6 +15,7 @@ import org.candour.application.common.request.RequestContext;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.OutsideApproval;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.tenancy.PersonId;
@@ -222,9 +223,13 @@ final class DocumentsViewBuilder {
 
   private Optional<DocumentView.Decision> decision(
       KnownEntry known, ReviewStatus review, ReviewDocument document) {
+    // An outside body can reply more than once, so its letter says which reply it came with.
     return ReviewStepKey.from(known.event())
+        .filter(key -> key.review().equals(review.review()))
         .filter(
-            key -> key.review().equals(review.review()) && !key.step().equals(document.step().id()))
+            key ->
+                !key.step().equals(document.step().id())
+                    || OutsideApproval.repliedAt(review.type(), key.step()).isPresent())
         .flatMap(
             key ->
                 ReviewJournalIndex.outcomeOf(known.event())

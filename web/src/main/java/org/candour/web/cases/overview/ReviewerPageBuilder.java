@@ -25,6 +25,8 @@ import org.candour.domain.time.DueDates;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.progress.ReviewProgress;
 import org.candour.engine.tasks.LocalDeadline;
@@ -201,8 +203,21 @@ public record ReviewerPageBuilder(
                                 document.document().name(),
                                 DocumentUrls.page(
                                     view(), document.review(), document.document().id()),
-                                status(version)))
+                                earlierReply(document.document(), version)
+                                    .orElseGet(() -> status(version))))
                     .stream());
+  }
+
+  /** Marks an outside body's letter once that body has replied again. */
+  private Optional<String> earlierReply(ReviewDocument document, DocumentView.Version letter) {
+    return letter.decisions().stream()
+        .findFirst()
+        .filter(any -> review().step(document.step().id()).filter(StepStatus::isDone).isPresent())
+        .filter(
+            any ->
+                ReviewDocuments.of(review(), view().history())
+                    .cameWithEarlierReply(letter.version()))
+        .map(reply -> "Came with an earlier reply: " + reply.outcome());
   }
 
   private String status(DocumentView.Version version) {

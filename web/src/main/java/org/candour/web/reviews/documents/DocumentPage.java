@@ -16,6 +16,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.EarlierDecision;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.common.challenges.ChallengeList;
@@ -26,6 +27,7 @@ import org.candour.web.reviews.comments.CommentThread;
  * View model of one document: its versions, its comments and the forms that the user may use. A
  * list of at most one element represents an optional part.
  *
+ * @param changesAsked the decision or reply that asks for changes, if one does
  * @param versions newest first
  * @param namesFound what the name check found in the latest draft
  * @param hiddenContent what would stop that draft from being published
@@ -37,6 +39,7 @@ public record DocumentPage(
     String name,
     String action,
     boolean draft,
+    List<EarlierDecision> changesAsked,
     List<VersionLine> versions,
     List<String> missingSections,
     List<String> namesFound,
@@ -67,6 +70,9 @@ public record DocumentPage(
         document.document().name(),
         url,
         document.latest().filter(DocumentPage::isDraft).isPresent(),
+        document.mayManage()
+            ? EarlierDecision.askingForChanges(view, review, document.document())
+            : List.of(),
         document.versions().stream()
             .sorted(Comparator.comparingLong(version -> -version.version().sequence()))
             .map(version -> VersionLine.of(view, version))

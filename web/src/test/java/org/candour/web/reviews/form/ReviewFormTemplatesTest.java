@@ -45,6 +45,7 @@ class ReviewFormTemplatesTest {
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             new CommentThread(
                 List.of(new CommentThread.Circulation("Sent", "", "")),
                 List.of(comment),
