@@ -43,6 +43,7 @@ class CaseListPageTest {
             "rapid",
             "Rapid review",
             "open",
+            false,
             new AtInstant(NOW),
             due,
             due.filter(at -> overdue),

@@ -223,6 +223,29 @@ class JoinedReferralTest {
   }
 
   @Test
+  void lists_say_that_it_was_taken_on_and_not_that_it_was_a_mistake() {
+    String duplicate = deeRefers();
+    done(join(mo, duplicate, List.of()));
+    String mistaken = deeRefers();
+    done(desk.attempt(mo, mistaken, new ReviewCommand.VoidCase(Optional.empty(), "A test.")));
+
+    for (TenantUser reader : List.of(mo, dee)) {
+      ListRows.CaseRow row = listed(reader, duplicate);
+      assertThat(row.statusLabel()).isEqualTo("Taken on by the business unit");
+      assertThat(row.closureNote()).isEqualTo(" (closed: taken on by the business unit)");
+      assertThat(row.status()).as("the API's value").isEqualTo("opened-by-mistake");
+    }
+    assertThat(listed(mo, mistaken).statusLabel()).isEqualTo("Opened by mistake");
+  }
+
+  private ListRows.CaseRow listed(TenantUser user, String reference) {
+    return desk.casework.lists().find(user, reference, 1).rows().stream()
+        .filter(row -> row.reference().equals(reference))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void a_duplicate_brings_the_protections_that_it_was_given() {
     String duplicate = deeRefers();
     desk.onCase(

@@ -58,6 +58,7 @@ public final class ListRows {
    * A row in the case list.
    *
    * @param reviewName what the user calls its review of that type
+   * @param takenOn whether its referral joined another case, which has the status of a mistake
    * @param initials the initials of the case's subject; empty while no name is known
    * @param subject the subject's name for the business unit, otherwise the initials
    * @param overdueFrom its earliest missed deadline; a target date is never one
@@ -70,6 +71,7 @@ public final class ListRows {
       String reviewType,
       String reviewName,
       String status,
+      boolean takenOn,
       EventTime received,
       Optional<Instant> nextDue,
       Optional<Instant> overdueFrom,
@@ -84,10 +86,7 @@ public final class ListRows {
 
     /** Returns words such as " (closed: opened by mistake)" for a case that was closed early. */
     public String closureNote() {
-      if (!wasClosedEarly()) {
-        return "";
-      }
-      return wasPassedOn() ? " (closed: passed to another area)" : " (closed: opened by mistake)";
+      return wasClosedEarly() ? " (closed: " + statusLabel().toLowerCase(Locale.UK) + ")" : "";
     }
 
     /** Returns the date that a list shows: a missed deadline comes before an older target. */
@@ -103,6 +102,10 @@ public final class ListRows {
     public String statusLabel() {
       if (wasPassedOn()) {
         return "Passed to another area";
+      }
+      if (takenOn) {
+        // Its referrer must not learn that there is another case.
+        return "Taken on by the business unit";
       }
       return status.substring(0, 1).toUpperCase(Locale.UK) + status.substring(1).replace('-', ' ');
     }

@@ -24,7 +24,7 @@ public record CaseListFilter(String status, ReviewFilter reviews) {
           new Option("open", "Live"),
           new Option("concluded", "Concluded"),
           new Option(JournalWriter.PASSED_ON, "Passed to another area"),
-          new Option(JournalWriter.MISTAKE, "Opened by mistake"));
+          new Option(JournalWriter.MISTAKE, "Opened by mistake or taken on"));
 
   /** Returns the stored statuses that match; empty for any. */
   List<String> statuses() {

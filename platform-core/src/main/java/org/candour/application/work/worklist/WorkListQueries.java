@@ -26,6 +26,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonNames;
 import org.candour.domain.time.AtInstant;
+import org.candour.engine.assessment.CaseClosure;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.tasks.TaskOwner;
 
@@ -345,6 +346,8 @@ public record WorkListQueries(RequestContext request) {
         typeName(row.kind()),
         name.orElse(typeName(row.kind())),
         row.status(),
+        row.status().equals(JournalWriter.MISTAKE)
+            && request.load(row).assessment().closure().filter(CaseClosure::takenOn).isPresent(),
         new AtInstant(row.openedAt()),
         nextDue,
         overdueFrom,
