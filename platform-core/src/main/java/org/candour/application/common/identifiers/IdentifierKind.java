@@ -5,7 +5,7 @@ public enum IdentifierKind {
   NAME("Name"),
   SIMILAR_NAME("Possible misspelling of a name"),
   BIRTH_DATE("Date of birth"),
-  DEATH_DATE("Date of death"),
+  DEATH_DATE("Date of death or fatal incident"),
   ADDRESS("Address"),
   SCHOOL("School or local organisation"),
   REFERENCE("NHS number or case reference"),
