@@ -32,6 +32,8 @@ import org.candour.application.common.identifiers.CaseIdentifiers;
 import org.candour.application.common.identifiers.IdentifierMatch;
 import org.candour.application.common.store.publication.ReleaseRow;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.reporting.exceptions.CaseExceptions;
+import org.candour.application.reporting.exceptions.ExceptionLine;
 import org.candour.application.reporting.figures.FullReviews;
 import org.candour.application.reporting.summary.ReviewSummaryQuery;
 import org.candour.application.reviews.documents.DocumentService;
@@ -57,6 +59,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleasableFiles;
+import org.candour.engine.summary.ExceptionItem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -190,6 +193,37 @@ class PublicationTest {
     assertThat(missing()).containsExactly("End the delay");
     assertThat(refusal(review.publish(true, ""))).contains("criminal proceedings");
     done(review.publications.execute(review.user("mo"), review.reference, publish, withReason));
+
+    assertThat(departures())
+        .as("the rule of the publication says nothing about a delay")
+        .singleElement()
+        .satisfies(line -> assertThat(line.title()).isEqualTo("A rule was set aside"))
+        .satisfies(
+            line -> assertThat(line.note()).isEqualTo("A check before publication was not met."));
+  }
+
+  private List<ExceptionLine> departures() {
+    return review
+        .casework
+        .cases()
+        .queries()
+        .find(
+            review.user("mo"),
+            request ->
+                request
+                    .open(review.reference)
+                    .map(
+                        opened ->
+                            CaseExceptions.of(
+                                opened.caseFile(),
+                                opened.assessment(),
+                                REVIEW,
+                                request.framework())))
+        .orElseThrow()
+        .lines()
+        .stream()
+        .filter(line -> line.kind() == ExceptionItem.Kind.DEPARTURE)
+        .toList();
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
 import org.candour.domain.journal.DecisionEvent.DecisionMade;
 import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.SkipReason;
 import org.candour.domain.pathway.Step;
@@ -102,16 +103,22 @@ record DepartureExceptions(ReviewWork work) {
     }
     Optional<Framework> policy =
         work.caseFile().frameworks().version(entry.entry().metadata().framework());
+    // A check with no rule of its own, such as for a delay, borrows the rule of the publication.
+    Optional<String> borrowed =
+        entry.event() instanceof PublicationEvent release
+            ? ReviewWork.step(pathway, release.step()).map(step -> step.rule().id().value())
+            : Optional.empty();
     List<String> rules =
         entry.entry().verdict().marks().stream()
             .filter(flag -> detail(pathway, entry, flag).equals(Optional.of(item.detail())))
             .flatMap(flag -> flag.rule().stream())
+            .filter(id -> !borrowed.equals(Optional.of(id)))
             .flatMap(id -> policy.map(framework -> framework.rules().get(id)).stream())
             .map(rule -> "“" + rule.text() + "”")
             .distinct()
             .toList();
     if (rules.isEmpty()) {
-      return item;
+      return borrowed.isPresent() ? item.about("A check before publication was not met.") : item;
     }
     boolean one = rules.size() == 1;
     String task =
