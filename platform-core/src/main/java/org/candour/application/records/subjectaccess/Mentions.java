@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.common.identifiers.DistinctiveSearch;
 import org.candour.application.common.identifiers.Hit;
 import org.candour.application.common.identifiers.IdentifierKind;
 import org.candour.application.common.identifiers.IdentifierSearch;
@@ -61,7 +60,7 @@ final class Mentions {
     }
     IndexedText indexed = new IndexedText(text);
     List<Hit> hits = new ArrayList<>(own.in(indexed));
-    hits.addAll(new DistinctiveSearch(requester.details()).in(indexed));
+    hits.addAll(requester.search().in(indexed));
     if (hits.isEmpty()) {
       return Optional.empty();
     }

@@ -14,9 +14,14 @@ import org.candour.domain.criteria.SearchNormaliser;
  * Whom a request is about, as far as all the records show.
  *
  * @param details what singles them out in the cases that record them, such as a former name
+ * @param search finds those details. It is built once, because it is run on every stored text
  * @param colleagues the words of the full names of the partnership's people
  */
-record Requester(PersonQuery query, CaseIdentifiers details, List<List<String>> colleagues) {
+record Requester(
+    PersonQuery query,
+    CaseIdentifiers details,
+    DistinctiveSearch search,
+    List<List<String>> colleagues) {
 
   /**
    * Looks the person up in the cases that the user can open.
@@ -44,6 +49,7 @@ record Requester(PersonQuery query, CaseIdentifiers details, List<List<String>> 
     return new Requester(
         query,
         details,
+        new DistinctiveSearch(details),
         request.data().names().values().stream()
             .map(SearchNormaliser::terms)
             .filter(name -> name.size() > 1)
@@ -53,8 +59,7 @@ record Requester(PersonQuery query, CaseIdentifiers details, List<List<String>> 
   /** Whether a text from anywhere has what was typed, or a detail that singles them out. */
   boolean isSingledOutIn(String text) {
     return query.matches(text)
-        || (!details.names().isEmpty()
-            && !new DistinctiveSearch(details).in(new IndexedText(text)).isEmpty());
+        || (!details.names().isEmpty() && !search.in(new IndexedText(text)).isEmpty());
   }
 
   /** Returns the search of one record, in which the user may have said who they are. */
