@@ -43,6 +43,9 @@ public final class DisclosureCheck {
   private final Map<String, CaseIdentifiers> readable = new HashMap<>();
   private final Prepared prepared;
 
+  /** Whether the rows of other cases may have been read in an earlier transaction. */
+  private final boolean sharesSearches;
+
   /**
    * The searches for the details of every case and referral, which are built on first use. They are
    * kept, because one request may check many texts, even in several transactions.
@@ -84,15 +87,17 @@ public final class DisclosureCheck {
 
   /** Creates the check as another person would see it. */
   public DisclosureCheck(RequestContext request, PersonId person) {
-    this(request, person, new Prepared());
+    this(request, person, new Prepared(), false);
   }
 
   /** Creates one of the checks of a request that has a transaction for each. */
   public DisclosureCheck(RequestContext request, Prepared shared) {
-    this(request, request.person(), shared);
+    this(request, request.person(), shared, true);
   }
 
-  private DisclosureCheck(RequestContext request, PersonId person, Prepared prepared) {
+  private DisclosureCheck(
+      RequestContext request, PersonId person, Prepared prepared, boolean sharesSearches) {
+    this.sharesSearches = sharesSearches;
     this.prepared = prepared;
     this.request = request;
     this.person = person;
@@ -256,7 +261,7 @@ public final class DisclosureCheck {
     return readable.computeIfAbsent(
         row.id(),
         id -> {
-          LoadedCase loaded = request.load(row);
+          LoadedCase loaded = sharesSearches ? request.load(id) : request.load(row);
           if (!AccessEngine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()) {
             return CaseIdentifiers.none();
           }
