@@ -39,7 +39,7 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
   }
 
-  /** Returns a version for downloading. Each case's item withholds that case's hidden addresses. */
+  /** Returns a version for downloading, without hidden addresses. */
   public Optional<GeneratedPaper> paper(TenantUser user, String body, String meeting, int version) {
     return queries
         .find(

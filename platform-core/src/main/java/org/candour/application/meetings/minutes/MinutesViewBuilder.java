@@ -224,7 +224,7 @@ record MinutesViewBuilder(
         generator.layout(),
         sent.map(submission -> sending(submission, generator)),
         returned.map(answer -> comment(answer, generator)).orElse(""),
-        parts.stream().map(part -> restricted.apply(part, generator)).toList(),
+        restricted.apply(parts, generator),
         version == 0 ? MinutesView.Omissions.NONE : omissions(generator, parts),
         writes,
         awaitsCaller(sent, state),

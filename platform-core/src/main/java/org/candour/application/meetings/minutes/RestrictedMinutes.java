@@ -12,7 +12,7 @@ import org.candour.engine.AccessEngine;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
 
-/** How the minutes of a case's item show what they quote of its restricted answers. */
+/** How minutes show what they quote of a case's restricted answers and hidden addresses. */
 enum RestrictedMinutes {
   /** Labelled for someone who may read the answer, and otherwise withheld. */
   LABELLED,
@@ -21,16 +21,31 @@ enum RestrictedMinutes {
   /** Withheld, for a copy that is used elsewhere. */
   WITHHELD;
 
-  MinutesPart apply(MinutesPart part, MinutesGenerator minutes) {
+  List<MinutesPart> apply(List<MinutesPart> parts, MinutesGenerator minutes) {
+    if (parts.isEmpty()) {
+      return parts;
+    }
+    OtherCasesWords others =
+        this == DOWNLOADED ? OtherCasesWords.inDownload(minutes) : OtherCasesWords.onPage(minutes);
+    return parts.stream().map(part -> without(others, inOwnCase(part, minutes))).toList();
+  }
+
+  private static MinutesPart without(OtherCasesWords others, MinutesPart part) {
+    return others.inNotes().isEmpty()
+        ? part
+        : reworded(part, others.inRecord()::withholdFrom, others.inNotes()::withholdFrom);
+  }
+
+  private MinutesPart inOwnCase(MinutesPart part, MinutesGenerator minutes) {
     RequestContext request = minutes.request();
     return minutes.meeting().items().stream()
         .filter(item -> item.item().equals(part.id()))
         .findFirst()
-        .map(item -> apply(part, request.load(item.caseId()), request.person()))
+        .map(item -> inOwnCase(part, request.load(item.caseId()), request.person()))
         .orElse(part);
   }
 
-  private MinutesPart apply(MinutesPart part, LoadedCase loaded, PersonId reader) {
+  private MinutesPart inOwnCase(MinutesPart part, LoadedCase loaded, PersonId reader) {
     RestrictedWords all = RestrictedContent.in(loaded.caseFile().journal()).words();
     if (all.isEmpty()) {
       return part;
@@ -47,18 +62,23 @@ enum RestrictedMinutes {
           case WITHHELD -> RestrictedWords.union(Stream.of(sentences, fromReader));
         };
     UnaryOperator<String> shown = text -> sentences.labelIn(hidden.withholdFrom(text));
+    return reworded(part, shown, shown);
+  }
+
+  private static MinutesPart reworded(
+      MinutesPart part, UnaryOperator<String> recorded, UnaryOperator<String> notes) {
     return new MinutesPart(
         part.id(),
         part.position(),
-        part.title(),
-        reworded(part.passages(), shown),
-        reworded(part.now(), shown),
-        shown.apply(part.text()),
+        recorded.apply(part.title()),
+        reworded(part.passages(), recorded),
+        reworded(part.now(), recorded),
+        notes.apply(part.text()),
         part.by(),
         part.kept());
   }
 
-  /** Knows every kind of passage in the minutes of a case, and refuses to pass any other. */
+  /** Knows every kind of passage in the minutes, and refuses to pass any other. */
   private static Passage reworded(Passage passage, UnaryOperator<String> shown) {
     if (passage instanceof Passage.Table table) {
       return reworded(table, shown);
@@ -81,8 +101,8 @@ enum RestrictedMinutes {
     if (passage instanceof Passage.Urgent urgent) {
       return new Passage.Urgent(shown.apply(urgent.text()));
     }
-    // An outcome is the policy's own wording.
-    return passage instanceof Passage.Outcome
+    // An outcome is the policy's own wording, and a run-in is a member's name and post.
+    return passage instanceof Passage.Outcome || passage instanceof Passage.RunIn
         ? passage
         : new Passage.Words(shown.apply(((Passage.Words) passage).text()));
   }
