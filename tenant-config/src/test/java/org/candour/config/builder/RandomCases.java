@@ -31,6 +31,7 @@ import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepBranches;
 import org.candour.domain.pathway.StepGraph;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.pathway.TimeLimit;
@@ -352,20 +353,19 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
   }
 
   /**
-   * Refers a case, preferring facts under which the goals, and any review that they open, apply.
+   * Refers a case, preferring facts under which the goals, and any review that they open, apply. A
+   * review that always starts another is meant only for the cases that the other is for.
    */
   PlayedReview refer(List<Step> goals, Optional<Criterion> also) {
     List<Criterion> wanted =
-        Stream.concat(
+        Stream.of(
                 Stream.of(review.onlyWhen(), also),
-                goals.stream()
-                    .flatMap(
-                        goal ->
-                            Stream.of(
-                                goal.guard().onlyWhen(),
-                                goal.opens()
-                                    .flatMap(framework::pathway)
-                                    .flatMap(ReviewType::onlyWhen))))
+                goals.stream().map(goal -> goal.guard().onlyWhen()),
+                Stream.concat(goals.stream(), review.steps().stream().filter(this::isInEveryCase))
+                    .map(
+                        step ->
+                            step.opens().flatMap(framework::pathway).flatMap(ReviewType::onlyWhen)))
+            .flatMap(conditions -> conditions)
             .flatMap(Optional::stream)
             .toList();
     return Stream.generate(this::facts)
@@ -379,6 +379,10 @@ record RandomCases(Random random, Framework framework, ReviewType review) {
         .flatMap(facts -> PlayedReview.refer(framework, review, facts.values()).stream())
         .findFirst()
         .orElseThrow(() -> new AssertionError("No case can be referred"));
+  }
+
+  private boolean isInEveryCase(Step step) {
+    return step.guard().onlyWhen().isEmpty() && StepBranches.in(review).of(step.id()).isEmpty();
   }
 
   private Facts facts() {
