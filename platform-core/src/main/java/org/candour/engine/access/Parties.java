@@ -165,7 +165,8 @@ public record Parties(List<Party> all, Map<String, List<Party>> readers, Set<Per
     return "person:" + person.value();
   }
 
-  static String familyLead(PersonId person) {
+  /** Returns the code by which a person is the family's lead contact. */
+  public static String familyLead(PersonId person) {
     return FAMILY_LEAD + person.value();
   }
 

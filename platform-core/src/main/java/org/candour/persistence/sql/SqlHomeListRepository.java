@@ -14,6 +14,7 @@ import org.candour.application.common.store.HomeListRepository.HomeList;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.access.Parties;
 import org.candour.engine.tasks.ProtectionTask;
 import org.candour.persistence.jpa.SqlTimestamps;
 
@@ -28,6 +29,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
 
   private enum Parameter {
     PERSON,
+    FAMILY_LEAD,
     TODAY,
     NOW
   }
@@ -97,6 +99,9 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
       case RETURN_APPROVALS ->
           new Probe("return_word force index (primary)", "(writer = ? or manager = ?)");
       case LOST_PERIODS -> new Probe("lost_period", "completed_at is null");
+      case FAMILY_CONTACTS ->
+          new Probe(
+              "case_party force index (case_party_party)", "party = ?", Parameter.FAMILY_LEAD);
       case SETUP_TASKS -> new Probe("begun_with", "true");
       case FAILED_MESSAGES -> new Probe("outbox force index (outbox_state)", "state = 'failed'");
     };
@@ -110,6 +115,7 @@ public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
       Object value =
           switch (probe.parameter()) {
             case PERSON -> person.value();
+            case FAMILY_LEAD -> Parties.familyLead(person);
             case TODAY -> LondonTime.dayOf(now);
             case NOW -> SqlTimestamps.forComparison(now);
           };

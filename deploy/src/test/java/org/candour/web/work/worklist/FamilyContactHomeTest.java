@@ -12,6 +12,7 @@ import org.candour.application.work.home.HomeToday;
 import org.candour.deploy.RenderedPages;
 import org.candour.deploy.demo.DeathReviews;
 import org.candour.deploy.demo.DemoFixture;
+import org.candour.deploy.fixture.Values;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.jsoup.Jsoup;
@@ -33,7 +34,28 @@ class FamilyContactHomeTest {
     HomePage page = HomePage.of(view, List.of());
     return Jsoup.parse(
         RenderedPages.render(
-            page.template(), Page.of(view.caller(), MenuSection.WORK, page.title()), page));
+            page.template(),
+            Page.of(view.caller(), MenuSection.WORK, page.title()),
+            user.equals(REVIEWER) ? ReviewerHomePage.of(page, view, List.of()) : page));
+  }
+
+  @Test
+  void is_shown_what_is_owed_on_home_as_a_member_or_a_reviewer_until_they_are_replaced() {
+    String reference = DeathReviews.meeting(demo, "");
+    TenantUser member = Values.user("wrenfield", "dominic-achebe");
+    demo.onCase(MANAGER, reference, new ContactCommand.ResumeContact());
+
+    demo.onCase(MANAGER, reference, new ContactCommand.NameFamilyContact(member.person()));
+
+    assertThat(home(member).text()).contains(OWED, reference).doesNotContain("You have no tasks");
+    assertThat(home(REVIEWER).text()).doesNotContain(OWED);
+
+    demo.onCase(MANAGER, reference, new ContactCommand.NameFamilyContact(REVIEWER.person()));
+
+    assertThat(home(REVIEWER).select("#tasks").text())
+        .contains(OWED, reference)
+        .doesNotContain("Tasks will appear here");
+    assertThat(home(member).text()).doesNotContain(OWED);
   }
 
   @Test

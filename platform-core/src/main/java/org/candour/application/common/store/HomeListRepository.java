@@ -35,6 +35,8 @@ public interface HomeListRepository {
     RETURN_APPROVALS,
     SETUP_TASKS,
     LOST_PERIODS,
+    /** The cases in which the person is the family contact. */
+    FAMILY_CONTACTS,
     FAILED_MESSAGES
   }
 

@@ -146,7 +146,10 @@ record HomeQuery(
         meetings,
         meetings.stream().findFirst().map(ahead::details),
         cases.isEmpty() ? contact() : Optional.empty(),
-        cases);
+        cases,
+        withRows.contains(HomeList.FAMILY_CONTACTS) && !caller.inBusinessUnit()
+            ? OwedToFamily.read(request)
+            : List.of());
   }
 
   private LateListQuery.Outline outline() {

@@ -19,6 +19,7 @@ import org.candour.application.reporting.late.LateCounts;
  * @param meetings the meetings ahead of the groups that they sit on, soonest first
  * @param contact whom an agency contact or reviewer can ring if they have no case
  * @param cases the foremost cases of an agency contact or reviewer
+ * @param owedToFamily empty for the business unit, which has that work among its tasks
  */
 public record HomeToday(
     Caller caller,
@@ -31,4 +32,5 @@ public record HomeToday(
     List<ListRows.MeetingRow> meetings,
     Optional<HomeView.NextMeeting> nextMeeting,
     Optional<BusinessUnitContact> contact,
-    List<OwnCase> cases) {}
+    List<OwnCase> cases,
+    List<OwedToFamily> owedToFamily) {}

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.lists.ListedTask;
 import org.candour.application.common.request.RequestContext;
-import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.work.worklist.WorkListQueries;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.engine.AccessEngine;
@@ -19,13 +18,9 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param returned when their agency last sent a return in it, if it has
  * @param contact whom the case's own page tells them to ring
- * @param owedToFamily the names of the tasks that they owe as its family contact
  */
 public record OwnCase(
-    String reference,
-    Optional<LocalDate> returned,
-    Optional<BusinessUnitContact> contact,
-    List<String> owedToFamily) {
+    String reference, Optional<LocalDate> returned, Optional<BusinessUnitContact> contact) {
   private static final int NEWEST = 5;
 
   /** Reads the case of their first task, and their newest cases. */
@@ -45,8 +40,7 @@ public record OwnCase(
                             new OwnCase(
                                 reference,
                                 returned(request, opened),
-                                BusinessUnitContact.find(request, Optional.of(opened.caseFile())),
-                                ContactService.owedByCaller(request, opened))))
+                                BusinessUnitContact.find(request, Optional.of(opened.caseFile())))))
         .toList();
   }
 

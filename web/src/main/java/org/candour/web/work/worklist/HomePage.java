@@ -127,14 +127,13 @@ public record HomePage(
   }
 
   private static List<OwedContact> owedContact(HomeToday view) {
-    return view.cases().stream()
-        .filter(own -> !own.owedToFamily().isEmpty())
+    return view.owedToFamily().stream()
         .map(
-            own ->
+            owed ->
                 new OwedContact(
-                    own.reference(),
-                    CaseHeader.url(view.caller(), own.reference()),
-                    own.owedToFamily()))
+                    owed.reference(),
+                    CaseHeader.url(view.caller(), owed.reference()),
+                    owed.tasks()))
         .toList();
   }
 

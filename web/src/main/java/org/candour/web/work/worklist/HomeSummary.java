@@ -74,12 +74,14 @@ public record HomeSummary(String headline, String detail, boolean anyLate) {
   private static HomeSummary personal(HomeToday view) {
     long tasks = view.tasks().total();
     boolean overdue = view.tasks().rows().stream().anyMatch(task -> task.timing().overdue());
-    return new HomeSummary(
+    String count =
         "You have "
             + TaskCounts.describe(tasks, view.tasks().more())
             + (overdue
                 ? Plural.choose(tasks, ", which is overdue", ", including overdue work")
-                : ""),
+                : "");
+    return new HomeSummary(
+        tasks == 0 && !view.owedToFamily().isEmpty() ? "You are the contact for a family" : count,
         view.nextMeeting()
             .filter(next -> !next.meeting().startsAt().start().isBefore(view.now()))
             .map(

@@ -108,6 +108,7 @@ class HomePageTest {
             ? Optional.empty()
             : Optional.of(new HomeView.NextMeeting(MEETING, true, List.of("T-2"))),
         Optional.of(new BusinessUnitContact("Grace", "manager", Optional.empty())),
+        List.of(),
         List.of());
   }
 
