@@ -71,21 +71,29 @@ record Withdrawals(
     }
     long withdrawn = withdrawal.get().sequence();
     List<StepStatus> earlier = new ArrayList<>();
+    // The status itself may be that of the first notice, if the step can be repeated.
+    Optional<StepStatus> notified = Optional.empty();
     for (KnownEntry entry : review.of(step.id())) {
-      if (entry.event() instanceof ProgressEvent.StepDone && entry.sequence() < withdrawn) {
-        StepStatus given = StepStatus.met(step, entry, "done", "Done");
-        // The policy's limits count from the first decision, so they bind only the first notice.
-        earlier.add(earlier.isEmpty() ? given.withDeadlines(deadlines.apply(given)) : given);
+      if (entry.event() instanceof ProgressEvent.StepDone done) {
+        StepStatus given =
+            StepStatus.met(
+                step,
+                entry,
+                done.answer().orElse("done"),
+                AgencyReturn.responseLabel((Step.Obligation) step, done.answer()));
+        if (entry.sequence() > withdrawn) {
+          notified = Optional.of(given);
+        } else {
+          // The policy's limits count from the first decision, so they bind only the first notice.
+          earlier.add(earlier.isEmpty() ? given.withDeadlines(deadlines.apply(given)) : given);
+        }
       }
     }
-    boolean notified = status.sequence().orElse(0L) > withdrawn;
-    if (earlier.isEmpty() || !(notified || canReopen)) {
+    if (earlier.isEmpty() || !(notified.isPresent() || canReopen)) {
       return status;
     }
     return marked(
-        notified
-            ? status.withDeadlines(List.of())
-            : StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of()),
+        notified.orElseGet(() -> StepStatus.withoutDetails(step, StepStatus.State.OPEN, List.of())),
         earlier,
         withdrawal.get());
   }
