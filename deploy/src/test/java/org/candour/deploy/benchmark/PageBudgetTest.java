@@ -117,6 +117,11 @@ class PageBudgetTest {
       return FROM_PROJECTIONS.contains(pageName()) || FROM_PROJECTIONS.contains(name());
     }
 
+    /** Only the journal says whom a review's own panel expects, apart from its members. */
+    int panelsAttended() {
+      return page == Page.HOME && reader.role() == PrimaryRole.REVIEWER ? 1 : 0;
+    }
+
     boolean isExplained() {
       return EXPLAINED.filter(pattern -> pattern.matcher(name()).find()).isPresent();
     }
@@ -207,7 +212,7 @@ class PageBudgetTest {
             Cost after = explained(request, "tenfold history");
             Check check = new Check(request, faults);
             if (request.isFromProjections()) {
-              check.exactly("assessments", before.assessments(), 0);
+              check.exactly("assessments", before.assessments(), request.panelsAttended());
               check.about("rows", before.rows(), MOST_ROWS_FROM_PROJECTIONS);
             } else {
               assertThat(after.rows()).as(request.name()).isLessThan(MOST_ROWS_OF_OVERVIEW);

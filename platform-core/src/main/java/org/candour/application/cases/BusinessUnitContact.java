@@ -1,10 +1,17 @@
 package org.candour.application.cases;
 
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.common.projection.ListingProjector;
 import org.candour.application.common.request.CapacityFormatter;
+import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.Officer;
 import org.candour.application.common.request.Officers;
 import org.candour.application.common.request.PartnershipData;
@@ -37,24 +44,52 @@ public record BusinessUnitContact(String name, String role, Optional<String> tel
     return member(request, caseFile).map(person -> of(request, person));
   }
 
+  /** Like {@link #find}, for several cases that have not been opened. It maps their references. */
+  public static Map<String, BusinessUnitContact> findAll(
+      RequestContext request, Collection<CaseListings.Listed> cases) {
+    Map<String, Officer> leads =
+        new Officers(request)
+            .leadsOf(
+                cases.stream().map(each -> each.row().reference()).collect(Collectors.toSet()));
+    Map<PersonId, BusinessUnitContact> described = new HashMap<>();
+    Map<String, BusinessUnitContact> contacts = new HashMap<>();
+    for (CaseListings.Listed listed : cases) {
+      String reference = listed.row().reference();
+      member(
+              request,
+              listed.access()::excludes,
+              listed.listing().authors(),
+              Optional.ofNullable(leads.get(reference)))
+          .map(member -> described.computeIfAbsent(member, person -> of(request, person)))
+          .ifPresent(contact -> contacts.put(reference, contact));
+    }
+    return contacts;
+  }
+
   private static Optional<PersonId> member(RequestContext request, Optional<CaseFile> caseFile) {
-    PartnershipData data = request.data();
     Set<PersonId> excluded =
         caseFile.map(file -> AccessEngine.access(file).excluded().keySet()).orElse(Set.of());
-    List<PersonId> authors =
-        caseFile.stream()
-            .flatMap(file -> file.journal().stream())
-            .map(entry -> entry.metadata().by().person())
-            .toList();
-    Optional<PersonId> lead =
-        caseFile.flatMap(new Officers(request)::leadOf).flatMap(Officer::atWork);
+    return member(
+        request,
+        excluded::contains,
+        caseFile.map(ListingProjector::authors).orElse(List.of()),
+        caseFile.flatMap(new Officers(request)::leadOf));
+  }
+
+  private static Optional<PersonId> member(
+      RequestContext request,
+      Predicate<PersonId> excluded,
+      List<String> authors,
+      Optional<Officer> leadOfficer) {
+    PartnershipData data = request.data();
+    Optional<PersonId> lead = leadOfficer.flatMap(Officer::atWork);
     return data.authorityAt(request.now()).businessUnitMembers().stream()
-        .filter(person -> !excluded.contains(person) && !InvitedPerson.isProvisional(person))
+        .filter(person -> !excluded.test(person) && !InvitedPerson.isProvisional(person))
         .min(
             Comparator.comparing((PersonId person) -> !lead.equals(Optional.of(person)))
                 .thenComparing(person -> isAway(request, person))
                 .thenComparing(person -> data.telephone(person).isEmpty())
-                .thenComparingInt(person -> -authors.lastIndexOf(person))
+                .thenComparingInt(person -> -authors.indexOf(person.value()))
                 .thenComparing(PersonId::value));
   }
 

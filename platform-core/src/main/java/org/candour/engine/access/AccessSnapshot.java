@@ -2,6 +2,7 @@ package org.candour.engine.access;
 
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,6 +84,13 @@ public record AccessSnapshot(
   public boolean opensFor(AccessProfile reader) {
     return !excludes(reader.person())
         && (reader.everyCase().isPresent() || parties.includes(reader));
+  }
+
+  /** Whether the case opens for them only as the family contact, who acts for no agency. */
+  public boolean onlyLeadsContact(AccessProfile reader) {
+    Set<String> others = new HashSet<>(reader.parties());
+    others.remove(Parties.familyLead(reader.person()));
+    return !opensFor(new AccessProfile(reader.person(), reader.day(), reader.everyCase(), others));
   }
 
   public boolean excludes(PersonId person) {

@@ -12,7 +12,7 @@ record CaseProjectionWriter(Sql sql) {
    * The value of {@code derived} while the listing and the digests are current. Raise it to have
    * every case projected again.
    */
-  static final String WRITTEN_WHOLE = "x'0000000000000006'";
+  static final String WRITTEN_WHOLE = "x'0000000000000007'";
 
   // The bits of "rewritten". The first is always set, because the driver reports no key for zero.
   private static final int CASE_ROW = 1;

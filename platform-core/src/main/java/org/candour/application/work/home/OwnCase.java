@@ -2,16 +2,15 @@ package org.candour.application.work.home;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.BusinessUnitContact;
 import org.candour.application.common.lists.ListedTask;
+import org.candour.application.common.request.CaseListings;
 import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.application.work.worklist.WorkListQueries;
-import org.candour.domain.journal.ProgressEvent;
-import org.candour.engine.AccessEngine;
-import org.candour.engine.assessment.AgencyReturn;
-import org.candour.engine.validation.KnownEntry;
 
 /**
  * A case on the home page of an agency contact or a reviewer.
@@ -25,48 +24,42 @@ public record OwnCase(
 
   /** Reads the case of their first task, and their newest cases. */
   static List<OwnCase> read(RequestContext request, WorkListQueries lists, List<ListedTask> tasks) {
-    return Stream.concat(
-            tasks.stream()
-                .filter(task -> task.isFrom(ListedTask.Source.CASE))
-                .map(ListedTask::reference)
-                .limit(1),
-            lists.newestReferences(NEWEST).stream())
-        .distinct()
-        .flatMap(
-            reference ->
-                request.open(reference).stream()
-                    .map(
-                        opened ->
-                            new OwnCase(
-                                reference,
-                                returned(request, opened),
-                                BusinessUnitContact.find(request, Optional.of(opened.caseFile())))))
+    List<String> ids =
+        Stream.concat(
+                tasks.stream()
+                    .filter(task -> task.isFrom(ListedTask.Source.CASE))
+                    .limit(1)
+                    .flatMap(task -> request.data().caseOf(task.reference()).stream()),
+                lists.newest(NEWEST).stream())
+            .map(CaseRow::id)
+            .distinct()
+            .toList();
+    Map<String, CaseListings.Listed> listings = request.listings().of(ids);
+    List<CaseListings.Listed> cases =
+        ids.stream()
+            .flatMap(id -> Stream.ofNullable(listings.get(id)))
+            .filter(request.listings()::opens)
+            .toList();
+    Map<String, BusinessUnitContact> contacts = BusinessUnitContact.findAll(request, cases);
+    return cases.stream()
+        .map(
+            listed ->
+                new OwnCase(
+                    listed.row().reference(),
+                    returned(request, listed),
+                    Optional.ofNullable(contacts.get(listed.row().reference()))))
         .toList();
   }
 
-  private static Optional<LocalDate> returned(
-      RequestContext request, RequestContext.OpenedCase opened) {
+  private static Optional<LocalDate> returned(RequestContext request, CaseListings.Listed listed) {
     // Working for the agency is not enough: they must be able to read its return.
-    return AccessEngine.visibleTo(
-            opened.caseFile(), opened.assessment(), opened.assessment(), request.person())
-        .journal()
-        .active()
-        .filter(known -> isOwnReturn(known, request, opened))
-        .map(known -> known.happened().day())
+    if (request.listings().awaitsDeclaration(listed)
+        || listed.access().onlyLeadsContact(request.accessProfile())) {
+      return Optional.empty();
+    }
+    return listed.listing().returned().entrySet().stream()
+        .filter(sent -> request.authority().represents(request.person(), sent.getKey()))
+        .map(Map.Entry::getValue)
         .max(LocalDate::compareTo);
-  }
-
-  private static boolean isOwnReturn(
-      KnownEntry known, RequestContext request, RequestContext.OpenedCase opened) {
-    return known.event() instanceof ProgressEvent.StepDone done
-        && done.agency()
-            .filter(request.caller().agencies()::contains)
-            .flatMap(
-                agency ->
-                    AgencyReturn.find(opened.assessment(), done.review(), done.step(), agency))
-            .filter(
-                sent ->
-                    sent.review().type().asksForReturn(sent.duty()) && sent.status().isAnswered())
-            .isPresent();
   }
 }

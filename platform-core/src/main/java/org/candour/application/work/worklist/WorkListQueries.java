@@ -262,11 +262,9 @@ public record WorkListQueries(RequestContext request) {
         found.size() > maximum);
   }
 
-  /** Returns the references of the caller's newest cases. */
-  public List<String> newestReferences(int most) {
-    return request.tx().cases().newest(partnership(), checkedForExclusions(to()), most).stream()
-        .map(CaseRow::reference)
-        .toList();
+  /** Returns the caller's newest cases. */
+  public List<CaseRow> newest(int most) {
+    return request.tx().cases().newest(partnership(), checkedForExclusions(to()), most);
   }
 
   /** The maximum number of changed cases in one response. */

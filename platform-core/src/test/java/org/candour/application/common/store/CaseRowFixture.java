@@ -25,6 +25,8 @@ public final class CaseRowFixture {
           List.of(),
           List.of(),
           Map.of(),
+          Map.of(),
+          List.of(),
           Optional.of(Instant.parse("2999-01-01T00:00:00Z")));
 
   private CaseRowFixture() {}
