@@ -35,8 +35,6 @@ class OneLatenessRuleTest {
           "the start of a closure",
           "ContactLetterBuilder",
           "a day of publication",
-          "HomeSummary",
-          "a meeting",
           "MeetingBooking",
           "a meeting",
           "MonthCalendar",
