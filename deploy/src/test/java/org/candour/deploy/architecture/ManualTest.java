@@ -41,6 +41,14 @@ class ManualTest {
     CommandRun.of(new ProcessBuilder("./check-links", "..")).expect(0);
   }
 
+  /** The release archive has the manual without the source, and is not written with a dead link. */
+  @Test
+  void links_to_no_source_code() throws Exception {
+    CommandRun targets = CommandRun.of(new ProcessBuilder("./check-links", "..", "list"));
+
+    assertThat(targets.output().lines()).isNotEmpty().noneMatch(path -> path.endsWith(".java"));
+  }
+
   @Test
   void links_to_each_of_its_pages() throws Exception {
     CommandRun targets = CommandRun.of(new ProcessBuilder("./check-links", "..", "list"));
