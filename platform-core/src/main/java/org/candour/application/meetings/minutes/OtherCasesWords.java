@@ -30,7 +30,7 @@ record OtherCasesWords(RestrictedWords inNotes, RestrictedWords inRecord) {
     return new OtherCasesWords(hidden(minutes.request(), onAgenda(minutes)), RestrictedWords.NONE);
   }
 
-  /** Returns the same, with the addresses that any case hides, whoever the reader is. */
+  /** Returns the words that a download withholds, which include the addresses that cases hide. */
   static OtherCasesWords inDownload(MinutesGenerator minutes) {
     RequestContext request = minutes.request();
     List<OfCase> cases = Stream.concat(onAgenda(minutes), withWarning(request)).toList();
