@@ -26,7 +26,9 @@ enum RestrictedMinutes {
       return parts;
     }
     OtherCasesWords others =
-        this == DOWNLOADED ? OtherCasesWords.inDownload(minutes) : OtherCasesWords.onPage(minutes);
+        this == DOWNLOADED
+            ? OtherCasesWords.inDownload(minutes)
+            : OtherCasesWords.onPage(minutes, parts.stream().map(MinutesPart::text).toList());
     return parts.stream().map(part -> without(others, inOwnCase(part, minutes))).toList();
   }
 

@@ -72,6 +72,22 @@ class MinutesOfSeveralCasesTest {
   }
 
   @Test
+  void is_withheld_from_such_a_chair_even_if_its_case_is_not_on_the_agenda(TestStore db) {
+    meetingAndAnotherCase(db);
+    write(decidedItem);
+    write(MinutesPart.OTHER);
+    execute(new MinutesCommand.SendMinutes(Optional.of(new PersonId("director"))));
+    declareConflict("director");
+    assertThat(notes("director", MinutesPart.OTHER)).as("before it is hidden").isEqualTo(NOTE);
+
+    hideAddress();
+
+    assertThat(notes("director", MinutesPart.OTHER)).contains("Elm Road").doesNotContain("Quince");
+    assertThat(notes("director", decidedItem)).contains("Elm Road").doesNotContain("Quince");
+    assertThat(notes("manager", MinutesPart.OTHER)).as("for a full reader").isEqualTo(NOTE);
+  }
+
+  @Test
   void cannot_be_guessed_by_a_writer_who_cannot_open_its_case(TestStore db) {
     meetingAndAnotherCase(db);
     at.execute(meeting, Commands.listItem(other));
