@@ -32,6 +32,18 @@ public record CasePeople(List<CaseSubject> subjects, List<CaseSubject> relatives
     return Stream.concat(subjects.stream(), relatives.stream());
   }
 
+  /** Returns these people with some further relatives. */
+  public CasePeople with(List<CaseSubject> further) {
+    return new CasePeople(subjects, Stream.concat(relatives.stream(), further.stream()).toList());
+  }
+
+  /** Returns those who are not among the others in the same role. */
+  public CasePeople without(CasePeople others) {
+    return new CasePeople(
+        subjects.stream().filter(person -> !others.subjects.contains(person)).toList(),
+        relatives.stream().filter(person -> !others.relatives.contains(person)).toList());
+  }
+
   /** Whether this may be one of the subjects. */
   public boolean hasSubject(CaseSubject other) {
     return subjects.stream().anyMatch(other::resembles);

@@ -384,6 +384,9 @@ public final class ConflictCarrier {
 
   /** Narrows the search to the cases that can overlap, so that few have to be loaded. */
   List<CaseRow> sharingPartOfName(CasePeople people) {
+    if (wordsOf(people).isEmpty()) {
+      return List.of();
+    }
     if (everyRecord == null) {
       everyRecord = in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
     }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.candour.application.common.referral.ReferralMatcher;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.store.CaseAccessProjection;
@@ -64,7 +63,7 @@ record MarkCarrier(ReferralSource in) {
   /** Follows a change to a case, and returns whether that added entries to it. */
   boolean follow(String caseId, Journal before, Journal after, ProtectedCases others) {
     List<CaseSubject> known = people(caseId, before).stream().map(FamilyMember::identity).toList();
-    boolean changed = !CaseLinks.in(after.subList(before.size(), after.size())).isEmpty();
+    List<CaseSubject> changed = new ArrayList<>();
     Map<String, Predicate<String>> newlySet = new HashMap<>();
     boolean added = false;
     List<FamilyMember> members = people(caseId, after);
@@ -81,12 +80,17 @@ record MarkCarrier(ReferralSource in) {
           detail -> set.contains(detail) || (detail.equals(HIDE) && !set.isEmpty());
       newlySet.put(member.id(), isNew);
       if (!known.contains(member.identity()) || !set.isEmpty()) {
-        changed = true;
+        changed.add(member.identity());
         added |= exchange(now, member, isNew, warned);
       }
     }
+    boolean linked = !CaseLinks.in(after.subList(before.size(), after.size())).isEmpty();
+    SoughtPeople people = new SoughtPeople(in, caseId);
+    Supplier<CasePeople> sought =
+        () -> linked ? people.everyoneIn(after) : people.addedSince(before, after).with(changed);
     // One new person can show that two cases are related, which affects everyone else in them.
-    return (changed && exchangeWithRelated(caseId, after, members, newlySet, warned)) || added;
+    List<CaseRow> related = related(caseId, after, sought, warned);
+    return exchangeWithRelated(caseId, after, members, newlySet, related) || added;
   }
 
   /** Catches up with a case, in which nothing counts as newly set. */
@@ -97,7 +101,9 @@ record MarkCarrier(ReferralSource in) {
     for (FamilyMember member : members) {
       exchange(person(caseId, member, journal), member, detail -> false, warned);
     }
-    exchangeWithRelated(caseId, journal, members, Map.of(), warned);
+    Supplier<CasePeople> everyone = () -> new SoughtPeople(in, caseId).everyoneIn(journal);
+    exchangeWithRelated(
+        caseId, journal, members, Map.of(), related(caseId, journal, everyone, warned));
   }
 
   /** Supplies the other cases with a warning. Only an original can change them between reads. */
@@ -118,9 +124,9 @@ record MarkCarrier(ReferralSource in) {
       Journal journal,
       List<FamilyMember> members,
       Map<String, Predicate<String>> newlySet,
-      Supplier<List<CaseRow>> warnedCases) {
+      List<CaseRow> related) {
     boolean added = false;
-    for (CaseRow row : related(caseId, journal, warnedCases)) {
+    for (CaseRow row : related) {
       Journal theirs = in.data().cases().peek(row).journal();
       for (FamilyMember same : people(row.id(), theirs)) {
         for (FamilyMember member : members) {
@@ -137,17 +143,19 @@ record MarkCarrier(ReferralSource in) {
     return added;
   }
 
-  /** Returns the related cases that share a name with this one, if either has had a warning. */
+  /** Returns the related cases that share a name with these people, if either has had a warning. */
   private List<CaseRow> related(
-      String caseId, Journal journal, Supplier<List<CaseRow>> warnedCases) {
+      String caseId,
+      Journal journal,
+      Supplier<CasePeople> sought,
+      Supplier<List<CaseRow>> warnedCases) {
     boolean warns = WarnedAddresses.everWarned(journal);
     List<CaseRow> warned = warns ? List.of() : warnedCases.get();
     if (!warns && warned.isEmpty()) {
       return List.of();
     }
     ConflictCarrier cases = new ConflictCarrier(in);
-    CaseFile caseFile = in.data().asCaseFile(caseId, journal);
-    CasePeople people = ReferralMatcher.people(CaseSubject.of(facts(caseFile)), caseFile);
+    CasePeople people = sought.get();
     List<CaseRow> candidates =
         warns ? cases.sharingPartOfName(people) : cases.sharingPartOfName(people, warned);
     if (candidates.isEmpty()) {

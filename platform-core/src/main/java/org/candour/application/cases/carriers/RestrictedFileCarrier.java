@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.store.CaseRow;
@@ -31,8 +32,11 @@ record RestrictedFileCarrier(ReferralSource in) {
     boolean peopleChanged =
         appended.stream().map(JournalEntry::event).anyMatch(RestrictionCarrier::mayChangePeople);
     Map<ProtectionKey, RestrictedFile> was = RestrictedFile.in(before);
-    if (peopleChanged || !RestrictedFile.in(after).equals(was)) {
-      spread(caseId, after, key -> !was.containsKey(key));
+    RestrictionCarrier cases = new RestrictionCarrier(in);
+    if (!RestrictedFile.in(after).equals(was)) {
+      spread(caseId, after, key -> !was.containsKey(key), row -> cases.candidates(row, after));
+    } else if (peopleChanged) {
+      spread(caseId, after, key -> false, row -> cases.newCandidates(caseId, before, after));
     }
     boolean linked = !CaseLinks.in(appended).isEmpty();
     return hasFile(peopleChanged || linked ? after : appended) && takeFromRelated(caseId, after);
@@ -40,20 +44,25 @@ record RestrictedFileCarrier(ReferralSource in) {
 
   /** Catches up with a case's own restrictions, none of which counts as new. */
   void backfill(String caseId, Journal journal) {
-    spread(caseId, journal, key -> false);
+    spread(
+        caseId, journal, key -> false, row -> new RestrictionCarrier(in).candidates(row, journal));
   }
 
   private static boolean hasFile(List<JournalEntry> entries) {
     return entries.stream().anyMatch(entry -> entry.event() instanceof FileEvent.FileAttached);
   }
 
-  private void spread(String caseId, Journal journal, Predicate<ProtectionKey> isNew) {
+  private void spread(
+      String caseId,
+      Journal journal,
+      Predicate<ProtectionKey> isNew,
+      Function<CaseRow, List<CaseRow>> candidates) {
     if (RestrictedFile.in(journal).isEmpty()) {
       return;
     }
     RestrictionCarrier cases = new RestrictionCarrier(in);
     CaseRow row = new ConflictCarrier(in).row(caseId);
-    for (CaseRow other : cases.candidates(row, journal)) {
+    for (CaseRow other : candidates.apply(row)) {
       cases.relation(other, row).ifPresent(ground -> carry(caseId, isNew, ground, other.id()));
     }
   }

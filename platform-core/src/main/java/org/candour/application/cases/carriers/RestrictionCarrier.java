@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ import org.candour.domain.journal.ProtectionEvent.Source;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.engine.cases.CaseLinks;
+import org.candour.engine.family.CasePeople;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
 import org.candour.engine.protections.RestrictedWords;
@@ -60,8 +62,10 @@ record RestrictionCarrier(ReferralSource in) {
         appended.stream().map(JournalEntry::event).anyMatch(RestrictionCarrier::mayChangePeople);
     Map<Source, RestrictedWords> was = originals(caseId, before);
     Map<Source, RestrictedWords> now = originals(caseId, after);
-    if (!now.equals(was) || peopleChanged) {
-      spread(caseId, after, now, source -> !was.containsKey(source));
+    if (!now.equals(was)) {
+      spread(caseId, now, source -> !was.containsKey(source), row -> candidates(row, after));
+    } else if (peopleChanged) {
+      spread(caseId, now, source -> false, row -> newCandidates(caseId, before, after));
     }
     // A link is written to both cases in turn, so each looks after itself.
     boolean linked = !CaseLinks.in(appended).isEmpty();
@@ -70,7 +74,7 @@ record RestrictionCarrier(ReferralSource in) {
 
   /** Catches up with a case, in which nothing counts as newly restricted. */
   void backfill(String caseId, Journal journal) {
-    spread(caseId, journal, originals(caseId, journal), source -> false);
+    spread(caseId, originals(caseId, journal), source -> false, row -> candidates(row, journal));
     takeFromRelated(caseId, journal, journal, ProtectedCases.whenNeeded(in, caseId));
   }
 
@@ -85,14 +89,14 @@ record RestrictionCarrier(ReferralSource in) {
 
   private void spread(
       String caseId,
-      Journal journal,
       Map<Source, RestrictedWords> originals,
-      Predicate<Source> isNew) {
+      Predicate<Source> isNew,
+      Function<CaseRow, List<CaseRow>> candidates) {
     if (originals.values().stream().allMatch(RestrictedWords::isEmpty)) {
       return;
     }
     CaseRow row = new ConflictCarrier(in).row(caseId);
-    for (CaseRow other : candidates(row, journal)) {
+    for (CaseRow other : candidates.apply(row)) {
       relation(other, row).ifPresent(ground -> carry(originals, isNew, ground, other.id()));
     }
   }
@@ -111,6 +115,13 @@ record RestrictionCarrier(ReferralSource in) {
     return Stream.concat(
             linkedIn(journal).filter(linked -> ids.contains(linked.id())),
             cases.sharingPartOfName(cases.peopleIn(row), among).stream())
+        .toList();
+  }
+
+  /** Returns the cases that a change to a case's people may have related to it. */
+  List<CaseRow> newCandidates(String caseId, Journal before, Journal after) {
+    CasePeople added = new SoughtPeople(in, caseId).addedSince(before, after);
+    return Stream.concat(linkedIn(after), new ConflictCarrier(in).sharingPartOfName(added).stream())
         .toList();
   }
 

@@ -79,6 +79,19 @@ class RelatedCaseSearchTest {
   }
 
   @Test
+  void a_case_that_shares_only_an_unchanged_name_is_not_loaded() {
+    String hidden = ";address=3 Quince Lane, Oakby;hide-address=yes";
+    ProtectedFamily marked = ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK + hidden);
+    ProtectedFamily same = ProtectedFamily.refer(at, "Ada Elm", ROS);
+    spoil("journal_entry", ProtectedFamily.refer(at, "Tom Orlebar"));
+    assertThat(protectionsOf(same)).isEmpty();
+
+    rename(marked, "Ada Elm");
+
+    assertThat(protectionsOf(same)).contains(ProtectedFamily.MARK);
+  }
+
+  @Test
   void a_case_is_searched_again_only_after_it_has_changed() {
     ProtectedFamily marked = ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK);
     ProtectedFamily unchanged = ProtectedFamily.refer(at, "Tom Birch");
