@@ -518,6 +518,7 @@ class RestrictedAnswersTest {
     assertThat(List.copyOf(council.seenBy("lead").history()).toString())
         .doesNotContain(OPEN, SECRET);
     assertThat(council.seenBy("lead").accessManagement().canManage()).isFalse();
+    assertThat(returnsOnHome(lead)).containsExactly(false);
     assertThat(
             at.casework()
                 .returns()
@@ -530,6 +531,13 @@ class RestrictedAnswersTest {
                 .returnRequests()
                 .change(lead, council.reference(), lift, CommandOptions.now()))
         .isNotInstanceOf(Outcome.Done.class);
+  }
+
+  /** Returns, for each case on the reader's Home, whether it says that their agency has replied. */
+  private List<Boolean> returnsOnHome(TenantUser reader) {
+    return at.casework().home().today(reader, false).orElseThrow().cases().stream()
+        .map(own -> own.returned().isPresent())
+        .toList();
   }
 
   @Test
