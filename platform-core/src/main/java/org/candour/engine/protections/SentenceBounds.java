@@ -16,10 +16,13 @@ final class SentenceBounds {
 
   private static final String CLOSING = "[”’\"')]*+";
 
-  /** A stop that is followed by a capital or a marker. Closing marks go with their sentence. */
+  /**
+   * A stop that is followed by a capital or a marker. Closing marks go with their sentence. The
+   * first lookahead spares every other character the costly search for an abbreviation.
+   */
   private static final Pattern STOP =
       Pattern.compile(
-          "(?<![.!?])(?:(?<!%s)\\.|[!?])[.!?]*+(%s)\\s++(?=[“‘\"']?[\\p{Lu}\\[])"
+          "(?=[.!?])(?<![.!?])(?:(?<!%s)\\.|[!?])[.!?]*+(%s)\\s++(?=[“‘\"']?[\\p{Lu}\\[])"
               .formatted(ABBREVIATION, CLOSING));
 
   /** A line break, or the start of the text, with the signs of a heading or a list item. */
