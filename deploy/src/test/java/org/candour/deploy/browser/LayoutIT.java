@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads each role's main pages on a desktop and on a phone, and changes nothing. */
+@Tag("long")
 @DisplayName("The layout")
 class LayoutIT extends AbstractPageSweep {
   @ParameterizedTest

@@ -82,6 +82,7 @@ class TemplateUpdateTest {
   }
 
   @Test
+  @Tag("long")
   void asks_for_a_reason_if_the_draft_also_removes_a_national_rule_that_the_template_never_had() {
     PolicyText edition = TemplateCatalogue.edition("children", 4).orElseThrow();
     String steps = "reviews.rapid-review.steps";
@@ -103,6 +104,7 @@ class TemplateUpdateTest {
   }
 
   @Test
+  @Tag("long")
   void asks_for_no_reason() {
     PolicyText edition = TemplateCatalogue.edition("children", 2).orElseThrow();
     PolicyText own = new PolicyText(TemplateCatalogue.filled(edition.text(), ASHMERE), "");
@@ -238,6 +240,7 @@ class TemplateUpdateTest {
   }
 
   @Test
+  @Tag("long")
   void follows_the_template_from_which_it_started_again() throws IOException {
     BundledUpdate update = update(opened("children", "1.0.0"), opened(WHOLE, "1.0.0").text());
 

@@ -47,6 +47,7 @@ class DraftReviewTest {
   }
 
   @Test
+  @Tag("long")
   void aNewResultIsRecordedAndOnlyAnExampleThatCannotRunIsRemoved() {
     String draft = put(TEMPLATE.text(), STEPS + "decision.limits[0].within", "12 working days");
 

@@ -18,6 +18,7 @@ import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReportCoverage;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which annual report counts a type of review that a partnership has added. */
@@ -113,6 +114,7 @@ class ReportCoverageTest {
   }
 
   @Test
+  @Tag("long")
   void theBuilderListsANewTypeAndOnlyShorteningTheListWeakensARule() {
     String before = template("adults");
     String after =

@@ -33,6 +33,7 @@ class ReviewRemovalTest {
   }
 
   @Test
+  @Tag("long")
   void removes_its_papers_duties_and_examples() {
     PolicyText draft =
         without(

@@ -10,6 +10,7 @@ import org.candour.application.common.search.EnglishWords;
 import org.candour.application.common.search.SectionIndex;
 import org.candour.application.common.search.Synonyms;
 import org.candour.application.common.search.Wording;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class EverydayWordsTest {
   }
 
   @Test
+  @Tag("long")
   void no_synonym_changes_what_a_heading_finds_first() throws IOException {
     List<HelpSection> sections =
         HelpPageTest.topics().stream()
