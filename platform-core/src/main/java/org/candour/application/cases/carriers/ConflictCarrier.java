@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.common.projection.DerivedCase;
 import org.candour.application.common.referral.ReferralMatcher;
@@ -22,16 +21,13 @@ import org.candour.application.common.request.ServiceEntries;
 import org.candour.application.common.request.StoredCase;
 import org.candour.application.common.store.CaseRow;
 import org.candour.application.common.store.Ids;
-import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.common.store.referral.PublicReferralRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository;
 import org.candour.application.common.store.referral.ReferralAccessRepository.Exclusion;
-import org.candour.application.common.words.Clues;
 import org.candour.application.messaging.mail.ConflictNotifier;
 import org.candour.application.messaging.mail.MailEnqueuer;
 import org.candour.application.messaging.mail.PublicReferralNotifier;
 import org.candour.domain.criteria.CaseSubject;
-import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent.ConflictDeclared;
 import org.candour.domain.journal.CorrectionEvent;
@@ -97,15 +93,16 @@ public final class ConflictCarrier {
   private final MailEnqueuer mail;
   private final SpreadingConflicts conflicts;
   private final CopyRecorder copies;
+  private final NameSearch names;
   private final Map<String, ClosedCase> closedCases = new HashMap<>();
   private @Nullable List<CaseRow> closedRows;
-  private @Nullable List<CaseRow> everyRecord;
 
   public ConflictCarrier(ReferralSource in) {
     this.in = in;
     this.mail = new MailEnqueuer(in.partnership(), in.tx(), in.data(), in.now());
     this.conflicts = new SpreadingConflicts(in);
     this.copies = new CopyRecorder(in);
+    this.names = new NameSearch(in);
   }
 
   /** Returns the conflicts that a new case about these people takes over. */
@@ -192,7 +189,7 @@ public final class ConflictCarrier {
     if (exclusions.isEmpty()) {
       return;
     }
-    CasePeople people = peopleIn(row(caseId));
+    CasePeople people = names.peopleIn(names.row(caseId));
     List<Conflict> incoming = new ArrayList<>();
     for (Exclusion exclusion : exclusions) {
       PersonId person = exclusion.person();
@@ -233,8 +230,8 @@ public final class ConflictCarrier {
     if (own.isEmpty()) {
       return;
     }
-    for (CaseRow row : sharingPartOfName(own.get(0).people())) {
-      CasePeople people = peopleIn(row);
+    for (CaseRow row : names.sharingPartOfName(own.get(0).people())) {
+      CasePeople people = names.peopleIn(row);
       List<Conflict> reaching = own.stream().filter(conflict -> conflict.reaches(people)).toList();
       receive(row.id(), people, sparingLastManager(row.id(), reaching), arrival);
     }
@@ -351,7 +348,7 @@ public final class ConflictCarrier {
       List<String> ids = repository().casesWithExclusions(in.partnership());
       closedRows = ids.isEmpty() ? List.of() : in.tx().cases().byIds(in.partnership(), ids);
     }
-    List<CaseRow> rows = mayShareWord(wordsOf(people), closedRows);
+    List<CaseRow> rows = names.mayShareWord(people, closedRows);
     List<CaseRow> unread = rows.stream().filter(row -> !closedCases.containsKey(row.id())).toList();
     List<StoredCase> cases = in.data().cases().inBatches(unread);
     for (int i = 0; i < unread.size(); i++) {
@@ -382,53 +379,8 @@ public final class ConflictCarrier {
     return found.stream();
   }
 
-  /** Narrows the search to the cases that can overlap, so that few have to be loaded. */
-  List<CaseRow> sharingPartOfName(CasePeople people) {
-    if (wordsOf(people).isEmpty()) {
-      return List.of();
-    }
-    if (everyRecord == null) {
-      everyRecord = in.tx().repository(DisclosureRepository.class).everyRecord(in.partnership());
-    }
-    return sharingPartOfName(people, everyRecord);
-  }
-
-  /** The same, among some cases. */
-  List<CaseRow> sharingPartOfName(CasePeople people, List<CaseRow> among) {
-    Set<String> words = wordsOf(people);
-    return in.data().cases().identifiersOf(mayShareWord(words, among)).entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().names().stream()
-                    .flatMap(name -> SearchNormaliser.terms(name).stream())
-                    .anyMatch(words::contains))
-        .map(Map.Entry::getKey)
-        .toList();
-  }
-
-  /** People can overlap only if their names share a word. */
-  private List<CaseRow> mayShareWord(Set<String> words, List<CaseRow> among) {
-    return in.data().cases().words().mayHave(Clues.toAnyWord(words), among);
-  }
-
-  private static Set<String> wordsOf(CasePeople people) {
-    return people
-        .everyone()
-        .flatMap(person -> person.identifyingNames().stream())
-        .flatMap(List::stream)
-        .collect(Collectors.toSet());
-  }
-
-  CasePeople peopleIn(CaseRow row) {
-    return ReferralMatcher.people(row.about(), in.data().cases().peek(row));
-  }
-
   private AccessRecord accessTo(String caseId) {
     return AccessRecord.of(copies.journalOf(caseId));
-  }
-
-  CaseRow row(String caseId) {
-    return in.tx().cases().byId(in.partnership(), caseId).orElseThrow();
   }
 
   private Optional<UnacceptedReferral> referral(String reference) {

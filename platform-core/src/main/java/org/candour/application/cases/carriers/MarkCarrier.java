@@ -154,7 +154,7 @@ record MarkCarrier(ReferralSource in) {
     if (!warns && warned.isEmpty()) {
       return List.of();
     }
-    ConflictCarrier cases = new ConflictCarrier(in);
+    NameSearch cases = new NameSearch(in);
     CasePeople people = sought.get();
     List<CaseRow> candidates =
         warns ? cases.sharingPartOfName(people) : cases.sharingPartOfName(people, warned);

@@ -61,7 +61,7 @@ record RestrictedFileCarrier(ReferralSource in) {
       return;
     }
     RestrictionCarrier cases = new RestrictionCarrier(in);
-    CaseRow row = new ConflictCarrier(in).row(caseId);
+    CaseRow row = new NameSearch(in).row(caseId);
     for (CaseRow other : candidates.apply(row)) {
       cases.relation(other, row).ifPresent(ground -> carry(caseId, isNew, ground, other.id()));
     }
@@ -74,7 +74,7 @@ record RestrictedFileCarrier(ReferralSource in) {
     if (restricting.isEmpty()) {
       return false;
     }
-    CaseRow row = new ConflictCarrier(in).row(caseId);
+    CaseRow row = new NameSearch(in).row(caseId);
     boolean added = false;
     for (CaseRow source : cases.candidates(row, journal, restricting)) {
       Optional<Ground> ground = cases.relation(row, source);

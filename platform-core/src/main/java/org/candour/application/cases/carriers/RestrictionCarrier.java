@@ -95,7 +95,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (originals.values().stream().allMatch(RestrictedWords::isEmpty)) {
       return;
     }
-    CaseRow row = new ConflictCarrier(in).row(caseId);
+    CaseRow row = new NameSearch(in).row(caseId);
     for (CaseRow other : candidates.apply(row)) {
       relation(other, row).ifPresent(ground -> carry(originals, isNew, ground, other.id()));
     }
@@ -103,14 +103,14 @@ record RestrictionCarrier(ReferralSource in) {
 
   /** Returns the cases that may be related to one. */
   List<CaseRow> candidates(CaseRow row, Journal journal) {
-    ConflictCarrier cases = new ConflictCarrier(in);
+    NameSearch cases = new NameSearch(in);
     return Stream.concat(linkedIn(journal), cases.sharingPartOfName(cases.peopleIn(row)).stream())
         .toList();
   }
 
   /** The same, among some cases. */
   List<CaseRow> candidates(CaseRow row, Journal journal, List<CaseRow> among) {
-    ConflictCarrier cases = new ConflictCarrier(in);
+    NameSearch cases = new NameSearch(in);
     List<String> ids = among.stream().map(CaseRow::id).toList();
     return Stream.concat(
             linkedIn(journal).filter(linked -> ids.contains(linked.id())),
@@ -121,7 +121,7 @@ record RestrictionCarrier(ReferralSource in) {
   /** Returns the cases that a change to a case's people may have related to it. */
   List<CaseRow> newCandidates(String caseId, Journal before, Journal after) {
     CasePeople added = new SoughtPeople(in, caseId).addedSince(before, after);
-    return Stream.concat(linkedIn(after), new ConflictCarrier(in).sharingPartOfName(added).stream())
+    return Stream.concat(linkedIn(after), new NameSearch(in).sharingPartOfName(added).stream())
         .toList();
   }
 
@@ -151,7 +151,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (sources.isEmpty()) {
       return false;
     }
-    CaseRow row = new ConflictCarrier(in).row(caseId);
+    CaseRow row = new NameSearch(in).row(caseId);
     Set<String> mayBeRelated =
         candidates(row, journal, sources).stream().map(CaseRow::id).collect(Collectors.toSet());
     if (mayBeRelated.isEmpty()) {
@@ -169,7 +169,7 @@ record RestrictionCarrier(ReferralSource in) {
       CaseRow source = each.getKey();
       Optional<Ground> ground =
           repeated.test(each.getValue().restricted())
-              ? relation(new ConflictCarrier(in).row(caseId), source)
+              ? relation(new NameSearch(in).row(caseId), source)
               : Optional.empty();
       if (ground.isPresent()) {
         added |=
@@ -287,7 +287,7 @@ record RestrictionCarrier(ReferralSource in) {
     if (CaseLinks.in(in.data().cases().peek(row).journal()).containsKey(source.reference())) {
       return Optional.of(Ground.LINK);
     }
-    ConflictCarrier cases = new ConflictCarrier(in);
+    NameSearch cases = new NameSearch(in);
     return cases.peopleIn(row).overlaps(cases.peopleIn(source))
         ? Optional.of(Ground.SAME_PERSON)
         : Optional.empty();
