@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.Commands;
@@ -19,8 +20,10 @@ import org.candour.application.cases.files.IncomingFile;
 import org.candour.application.common.command.CaseLinkCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ProtectionCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.files.AttachmentService;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CaseLinkEvent;
 import org.candour.domain.journal.ProtectionKey;
 import org.candour.domain.journal.ReviewStepKey;
@@ -83,6 +86,13 @@ class CopiedFilesTest {
     return reference;
   }
 
+  private void name(String reference, String child) {
+    var naming = new ReviewCommand.RecordFacts(Map.of("name", new Value.Text(child)));
+    CommandOptions options =
+        CommandOptions.now().withVersionTag(council.at().view("manager", reference).tag());
+    done(council.casework().cases().execute(manager, reference, naming, options));
+  }
+
   private Set<Long> withheld(String reference) {
     return RestrictedContent.in(council.at().view("manager", reference).history()).sequences();
   }
@@ -115,6 +125,23 @@ class CopiedFilesTest {
           .containsExactly(Optional.of(council.reference()));
     }
     assertThat(withheld(link(caseWith(SECRET), earlier))).isEmpty();
+  }
+
+  @Test
+  void is_withheld_once_a_new_name_shows_that_the_cases_are_related(TestStore db)
+      throws IOException {
+    sent(db);
+    restrict();
+    String same = caseWith(SECRET);
+    String namesake = caseWith(SECRET);
+    name(same, "Ada Elm");
+    name(namesake, "Tom Elm");
+    assertThat(withheld(same)).isEmpty();
+
+    name(council.reference(), "Ada Elm");
+
+    assertThat(withheld(same)).hasSize(1);
+    assertThat(withheld(namesake)).isEmpty();
   }
 
   @Test

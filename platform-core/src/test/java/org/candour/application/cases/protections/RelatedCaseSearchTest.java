@@ -92,6 +92,23 @@ class RelatedCaseSearchTest {
   }
 
   @Test
+  void a_relative_who_becomes_a_subject_relates_the_cases_that_name_them() {
+    String brother = "name=Oscar Sloe;relationship=brother";
+    ProtectedFamily marked = ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK, brother);
+    ProtectedFamily same = ProtectedFamily.refer(at, "Ada Elm", ROS, brother);
+    ProtectedFamily unrelated = ProtectedFamily.refer(at, "Tom Sloe", ROS);
+    assertThat(protectionsOf(same)).isEmpty();
+
+    marked
+        .in()
+        .execute(
+            new FamilyCommand.RecordSubject("relative-2", Map.of("child", new Value.YesNo(true))));
+
+    assertThat(protectionsOf(same)).contains(ProtectedFamily.MARK);
+    assertThat(protectionsOf(unrelated)).isEmpty();
+  }
+
+  @Test
   void a_case_is_searched_again_only_after_it_has_changed() {
     ProtectedFamily marked = ProtectedFamily.refer(at, "Ivy Sloe", ROS + MARK);
     ProtectedFamily unchanged = ProtectedFamily.refer(at, "Tom Birch");
