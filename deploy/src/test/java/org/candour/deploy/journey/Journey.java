@@ -42,13 +42,6 @@ final class Journey {
     }
   }
 
-  /** Plays only the tidy case. */
-  Journey(Setting setting, Story story) {
-    this.setting = setting;
-    this.story = story;
-    cases.add(new Case(setting, story, Optional.empty()));
-  }
-
   Story story() {
     return story;
   }

@@ -34,14 +34,16 @@ class MainJourneysIT {
 
   @TestFactory
   Stream<DynamicTest> is_finished_with_no_more_effort_than_the_table_allows() {
+    // A form that the partnerships share has its controls tried once.
+    OptionalControls controls = new OptionalControls();
     return Story.all().stream()
         .filter(Story::main)
-        .map(story -> DynamicTest.dynamicTest(story.name(), () -> play(story)));
+        .map(story -> DynamicTest.dynamicTest(story.name(), () -> play(story, controls)));
   }
 
   /** The shared demo's clock cannot move, so a check of an action's impact is left to come. */
-  private static void play(Story story) throws IOException {
-    Journey journey = new Journey(setting, story);
+  private static void play(Story story, OptionalControls controls) throws IOException {
+    Journey journey = new Journey(setting, story, controls);
     try {
       journey.refer();
       journey.play();

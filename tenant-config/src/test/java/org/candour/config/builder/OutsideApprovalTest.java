@@ -40,7 +40,6 @@ import org.candour.engine.tasks.CaseTasks;
 import org.candour.engine.tasks.Task;
 import org.candour.engine.validation.Ruling;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -232,7 +231,6 @@ class OutsideApprovalTest {
 
   @ParameterizedTest
   @MethodSource("withDeathReviews")
-  @Tag("long")
   void keeps_each_of_three_resubmissions_while_other_work_and_the_figures_stand(String policy) {
     Sent sent = Sent.under(policy);
     List<Object> figures = sent.figures();
