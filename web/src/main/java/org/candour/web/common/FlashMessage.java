@@ -6,10 +6,12 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.NationalDeadline;
@@ -280,6 +282,10 @@ public enum FlashMessage {
   private static final Pattern WITH_DEADLINES =
       Pattern.compile("(referred|opened|sent_before)\\.([\\d-]{10})\\.([\\d-]{10})");
 
+  private static final Map<String, String> TEXTS_BY_CODE =
+      Arrays.stream(values())
+          .collect(Collectors.toUnmodifiableMap(FlashMessage::code, FlashMessage::text));
+
   private final String text;
 
   FlashMessage(String message) {
@@ -360,10 +366,6 @@ public enum FlashMessage {
   }
 
   private static String plainTextFor(@Nullable String code) {
-    return Arrays.stream(values())
-        .filter(d -> d.code().equals(code))
-        .map(d -> d.text)
-        .findFirst()
-        .orElse("");
+    return code == null ? "" : TEXTS_BY_CODE.getOrDefault(code, "");
   }
 }
