@@ -30,8 +30,13 @@ public final class Bulkhead {
   }
 
   private final Limits limits;
-  private final Permits running = new Permits();
-  private final Permits waiting = new Permits();
+  private final Map<String, Share> partnerships = new HashMap<>();
+  private final Map<String, Share> users = new HashMap<>();
+
+  /** In order of arrival. */
+  private final List<Permit> waiting = new ArrayList<>();
+
+  private int running;
   private long refusals;
 
   Bulkhead(Limits limits) {
@@ -40,12 +45,12 @@ public final class Bulkhead {
 
   /** One request's claim on a slot. Permits are compared by identity. */
   final class Permit {
-    private final String partnership;
-    private final String user;
+    private final Share partnership;
+    private final Share user;
     private final CountDownLatch decided = new CountDownLatch(1);
     private volatile State state = State.WAITING;
 
-    private Permit(String partnership, String user) {
+    private Permit(Share partnership, Share user) {
       this.partnership = partnership;
       this.user = user;
     }
@@ -80,10 +85,14 @@ public final class Bulkhead {
 
   /** Joins the queue without blocking. The permit may already be running or refused. */
   synchronized Permit request(String partnership, String user) {
-    Permit permit = new Permit(partnership, user);
+    Permit permit =
+        new Permit(
+            partnerships.computeIfAbsent(partnership, Share::new),
+            users.computeIfAbsent(user, Share::new));
     waiting.add(permit);
+    count(permit, 1, 0);
     grantNext();
-    if (waiting.inOrder.size() > limits.waiting()) {
+    if (waiting.size() > limits.waiting()) {
       refuse(newestOfLongestQueue());
     }
     return permit;
@@ -91,7 +100,7 @@ public final class Bulkhead {
 
   /** Returns how many requests are waiting now. */
   public synchronized int waiting() {
-    return waiting.inOrder.size();
+    return waiting.size();
   }
 
   /** Returns how many requests have been refused since the node started. */
@@ -101,13 +110,15 @@ public final class Bulkhead {
 
   private synchronized void refuse(Permit permit) {
     if (waiting.remove(permit)) {
+      count(permit, -1, 0);
       refusals++;
       permit.decide(State.REFUSED);
     }
   }
 
   private synchronized void finish(Permit permit) {
-    if (running.remove(permit)) {
+    if (permit.state == State.RUNNING) {
+      count(permit, 0, -1);
       permit.state = State.RELEASED;
       grantNext();
     }
@@ -116,65 +127,63 @@ public final class Bulkhead {
   private void grantNext() {
     for (Optional<Permit> next = next(); next.isPresent(); next = next()) {
       waiting.remove(next.get());
-      running.add(next.get());
+      count(next.get(), -1, 1);
       next.get().decide(State.RUNNING);
     }
   }
 
   /** Of equal permits, {@code min} returns the first, which is the oldest. */
   private Optional<Permit> next() {
-    if (running.inOrder.size() >= limits.perNode()) {
+    if (running >= limits.perNode()) {
       return Optional.empty();
     }
-    return waiting.inOrder.stream()
-        .filter(permit -> running.ofPartnership(permit) < limits.perPartnership())
-        .filter(permit -> running.ofUser(permit) < limits.perUser())
+    return waiting.stream()
+        .filter(permit -> permit.partnership.running < limits.perPartnership())
+        .filter(permit -> permit.user.running < limits.perUser())
         .min(
-            Comparator.comparingInt(running::ofPartnership)
-                .thenComparingInt(permit -> running.ofUser(permit) + waiting.ofUser(permit)));
+            Comparator.<Permit>comparingInt(permit -> permit.partnership.running)
+                .thenComparingInt(permit -> permit.user.requests()));
   }
 
   private Permit newestOfLongestQueue() {
-    return waiting.inOrder.stream()
+    return waiting.stream()
         .reduce((older, newer) -> queueLength(newer) >= queueLength(older) ? newer : older)
         .orElseThrow();
   }
 
-  private int queueLength(Permit permit) {
-    return waiting.ofPartnership(permit) + waiting.ofUser(permit);
+  private static int queueLength(Permit permit) {
+    return permit.partnership.waiting + permit.user.waiting;
   }
 
-  /** Permits in order of arrival, counted by partnership and by user. */
-  private static final class Permits {
-    private final List<Permit> inOrder = new ArrayList<>();
-    private final Map<String, Integer> byPartnership = new HashMap<>();
-    private final Map<String, Integer> byUser = new HashMap<>();
+  private void count(Permit permit, int moreWaiting, int moreRunning) {
+    running += moreRunning;
+    permit.partnership.add(moreWaiting, moreRunning, partnerships);
+    permit.user.add(moreWaiting, moreRunning, users);
+  }
 
-    void add(Permit permit) {
-      inOrder.add(permit);
-      byPartnership.merge(permit.partnership, 1, Integer::sum);
-      byUser.merge(permit.user, 1, Integer::sum);
+  /**
+   * The requests of one partnership or one user. A permit holds its two shares, because an
+   * overloaded node compares every waiting permit whenever a request arrives or ends.
+   */
+  private static final class Share {
+    private final String name;
+    private int waiting;
+    private int running;
+
+    Share(String name) {
+      this.name = name;
     }
 
-    boolean remove(Permit permit) {
-      if (!inOrder.remove(permit)) {
-        return false;
+    int requests() {
+      return waiting + running;
+    }
+
+    void add(int moreWaiting, int moreRunning, Map<String, Share> inUse) {
+      waiting += moreWaiting;
+      running += moreRunning;
+      if (requests() == 0) {
+        inUse.remove(name);
       }
-      decrement(byPartnership, permit.partnership);
-      decrement(byUser, permit.user);
-      return true;
-    }
-
-    int ofPartnership(Permit permit) {
-      return byPartnership.getOrDefault(permit.partnership, 0);
-    }
-
-    int ofUser(Permit permit) {
-      return byUser.getOrDefault(permit.user, 0);
-    }
-
-    private static void decrement(Map<String, Integer> counts, String key) {
-      counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
     }
   }
 }

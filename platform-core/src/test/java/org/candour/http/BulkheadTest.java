@@ -110,6 +110,24 @@ class BulkheadTest {
   }
 
   @Test
+  void a_user_keeps_their_limit_until_their_last_request_has_ended() {
+    Bulkhead heavy = new Bulkheads().heavy();
+    Permit running = heavy.request("north", "ann");
+    Permit refused = heavy.request("north", "ann");
+    assertThat(refused.await(Duration.ZERO)).isFalse();
+    refused.release();
+
+    Permit next = heavy.request("south", "ann");
+    assertThat(next.state()).isEqualTo(WAITING);
+    running.release();
+    assertThat(next.state()).isEqualTo(RUNNING);
+    next.release();
+    assertThat(many(2, request -> heavy.request("north", "ann")))
+        .extracting(Permit::state)
+        .containsExactly(RUNNING, WAITING);
+  }
+
+  @Test
   void a_waiting_thread_is_woken_by_a_release() throws Exception {
     List<Permit> permits = many(3, request -> bulkhead.request("north", "ann"));
     FutureTask<Boolean> granted = new FutureTask<>(() -> permits.get(2).await(Duration.ofHours(1)));
