@@ -37,6 +37,16 @@ public record VisibleItems(RequestContext request, String body) {
         .toList();
   }
 
+  /** The same for items as they once were, which may have been reworded since. */
+  public List<BusinessItem> amongEarlier(List<BusinessItem> items) {
+    List<BusinessItem> visible = among(items);
+    return visible.stream().anyMatch(BusinessItem::isTouched)
+        ? visible.stream()
+            .filter(new UncheckedEntries(request, body).formerlyGaveAddress().negate())
+            .toList()
+        : visible;
+  }
+
   private static Optional<String> itemOf(JournalEvent event) {
     if (event instanceof BusinessEvent.ItemRaised raised) {
       return Optional.of(raised.item());

@@ -51,7 +51,7 @@ public record BusinessItem(
   public record Details(
       String title, String summary, Optional<String> business, boolean inPublic, String exemption) {
 
-    static Details of(JournalEvent event, Optional<String> business, boolean inPublic) {
+    public static Details of(JournalEvent event, Optional<String> business, boolean inPublic) {
       return new Details(
           event.displayTextOf(BusinessEvent.TITLE),
           event.displayTextOf(BusinessEvent.SUMMARY),

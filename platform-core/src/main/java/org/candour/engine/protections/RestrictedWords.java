@@ -240,6 +240,11 @@ public record RestrictedWords(
                 || (places.contains(text) && text.chars().anyMatch(Character::isDigit)));
   }
 
+  /** Returns the houses, postcodes and streets of {@link #acrossCases}, without single words. */
+  public RestrictedWords placesAcrossCases() {
+    return new RestrictedWords(Set.of(), acrossCases().places, localities);
+  }
+
   /**
    * Returns those that are sought in shared text that may be about any case: the {@link
    * #distinctive} ones, each street that is not made of everyday words, and each distinctive word.

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.copies.SentReportProtector;
+import org.candour.application.common.disclosure.EarlierItems;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.request.ServiceEntries;
 import org.candour.domain.journal.JournalEvent;
@@ -11,6 +12,7 @@ import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.ProtectionEvent.ProtectionCarried;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.validation.Journal;
 
 /** Writes copied protections and their sources, in the service's name. It never withdraws one. */
@@ -34,7 +36,9 @@ record CopyRecorder(ReferralSource in) {
     in.data().cases().markChanged(caseId);
     entries.reproject(caseId, in.data().journal(subject, caseId));
     RestrictedContent restricted = RestrictedContent.in(journalOf(caseId));
-    if (!restricted.words().equals(RestrictedContent.in(before).words())) {
+    RestrictedWords earlier = RestrictedContent.in(before).words();
+    if (!restricted.words().equals(earlier)) {
+      new EarlierItems(in).follow(caseId, earlier, restricted.words());
       new SentReportProtector(in.partnership(), in.tx(), in.data(), now).follow(caseId, restricted);
     }
     if (events.stream().anyMatch(ProtectionCarried.class::isInstance)) {

@@ -3,6 +3,7 @@ package org.candour.application.cases.carriers;
 import java.time.Instant;
 import java.util.List;
 import org.candour.application.cases.copies.SentReportProtector;
+import org.candour.application.common.disclosure.EarlierItems;
 import org.candour.application.common.referral.ReferralSource;
 import org.candour.application.common.store.CaseRow;
 import org.candour.domain.journal.ContactEvent;
@@ -15,6 +16,7 @@ import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.protections.ProtectionHistory;
 import org.candour.engine.protections.RestrictedContent;
+import org.candour.engine.protections.RestrictedWords;
 import org.candour.engine.protections.WarnedAddresses;
 import org.candour.engine.validation.Journal;
 
@@ -37,6 +39,9 @@ public record ProtectionCarrier(ReferralSource in) {
     List<JournalEntry> appended = after.subList(before.size(), after.size());
     if (!CaseLinks.in(appended).isEmpty()
         || appended.stream().anyMatch(entry -> isAboutPeople(entry.event(), after))) {
+      new EarlierItems(in)
+          .follow(
+              caseId, RestrictedContent.in(before).words(), RestrictedContent.in(after).words());
       added |= new MarkCarrier(in).follow(caseId, before, after, others);
       added |= new UnsafeAddressCarrier(in).follow(caseId, before, after);
       // It reads the case again, which most cases need not pay for.
@@ -68,6 +73,7 @@ public record ProtectionCarrier(ReferralSource in) {
     if (WarnedAddresses.everWarned(journal) || !restricted.words().isEmpty()) {
       new SentReportProtector(in.partnership(), in.tx(), in.data(), in.now())
           .follow(row.id(), restricted);
+      new EarlierItems(in).follow(row.id(), RestrictedWords.NONE, restricted.words());
       new MarkCarrier(in).backfill(row.id(), journal);
       new UnsafeAddressCarrier(in).backfill(row.id(), journal);
     }

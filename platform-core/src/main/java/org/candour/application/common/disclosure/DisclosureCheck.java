@@ -67,8 +67,16 @@ public final class DisclosureCheck {
    *     the person sees
    * @param restricted whether it quotes a restricted answer of its own case, or gives an unsafe
    *     address that the person can read there. No reason allows either
+   * @param hiding the ids of the cases that hide a house, postcode or street which it gives, and
+   *     which the person can read there
+   * @param closedPlace whether it gives such a place that the person cannot read
    */
-  public record Matches(List<Hit> shown, Map<String, List<Hit>> closed, boolean restricted) {
+  public record Matches(
+      List<Hit> shown,
+      Map<String, List<Hit>> closed,
+      boolean restricted,
+      List<String> hiding,
+      boolean closedPlace) {
     public boolean isEmpty() {
       return shown.isEmpty() && closed.isEmpty();
     }
@@ -79,7 +87,9 @@ public final class DisclosureCheck {
       String id,
       Instant since,
       Function<IndexedText, List<Hit>> all,
-      Function<IndexedText, List<Hit>> readable) {}
+      Function<IndexedText, List<Hit>> readable,
+      RestrictedWords places,
+      RestrictedWords readablePlaces) {}
 
   public DisclosureCheck(RequestContext request) {
     this(request, request.person());
@@ -170,10 +180,18 @@ public final class DisclosureCheck {
       Function<IndexedText, List<Hit>> all,
       Function<CaseIdentifiers, Function<IndexedText, List<Hit>>> method,
       IndexedText text) {
-    return all.apply(text).isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Search(row.id(), Instant.MIN, all, method.apply(details.within(readable(row)))));
+    if (all.apply(text).isEmpty()) {
+      return Optional.empty();
+    }
+    CaseIdentifiers known = details.within(readable(row));
+    return Optional.of(
+        new Search(
+            row.id(),
+            Instant.MIN,
+            all,
+            method.apply(known),
+            details.restricted().placesAcrossCases(),
+            known.restricted().placesAcrossCases()));
   }
 
   private static Function<IndexedText, List<Hit>> anyPart(CaseIdentifiers details) {
@@ -211,7 +229,16 @@ public final class DisclosureCheck {
     boolean restricted =
         Stream.concat(Stream.of(scope.added()), scope.own().values().stream())
             .anyMatch(details -> isRefused(text, details.restricted(), shown));
-    return new Matches(Hit.withoutOverlaps(shown), closed, restricted);
+    List<String> hiding =
+        searches.stream()
+            .filter(search -> !text.quotationsOf(search.readablePlaces()).isEmpty())
+            .map(Search::id)
+            .toList();
+    boolean closedPlace =
+        searches.stream()
+            .flatMap(search -> text.quotationsOf(search.places()).stream())
+            .anyMatch(place -> shown.stream().noneMatch(seen -> seen.covers(place)));
+    return new Matches(Hit.withoutOverlaps(shown), closed, restricted, hiding, closedPlace);
   }
 
   /** An address can be guessed, so refusing it to someone who cannot read it would confirm it. */
@@ -294,7 +321,9 @@ public final class DisclosureCheck {
                                 reference,
                                 row.received(),
                                 all,
-                                access.readsAnswers(row, person) ? all : any -> List.of()))
+                                access.readsAnswers(row, person) ? all : any -> List.of(),
+                                RestrictedWords.NONE,
+                                RestrictedWords.NONE))
                     .ifPresent(searches::add);
               }
             });

@@ -88,6 +88,14 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
         if (!announced && matches.restricted()) {
           throw restricted(passage);
         }
+        // A case withholds a related case's address from its own text, but nothing else does.
+        if (!texts.isCase()
+            && entry.event().attachedFile().isEmpty()
+            && !matches.hiding().isEmpty()) {
+          throw RollbackException.refused(
+              new RestrictedTextRefusal(context.request())
+                  .ofPlaces(passage.field(), passage.text(), matches.hiding()));
+        }
         matches.closed().keySet().forEach(caseId -> refer(entry, caseId));
         List<Hit> hits = texts.unconfirmed(passage, matches.shown());
         if (!hits.isEmpty()) {
@@ -260,7 +268,7 @@ public record DisclosureGate(CommandContext context, List<MaskedEdit.Text> edite
           }
           String risk =
               hits.stream().anyMatch(hit -> hit.kind() == IdentifierKind.RESTRICTED)
-                  ? "This may identify a person, or quote an answer that an agency has restricted: "
+                  ? "This may identify a person, give part of a hidden address, or quote an answer that an agency has restricted: "
                   : "This may identify a person to people who cannot read their case: ";
           reasons.add(
               Reason.input(passage.field(), risk + listed(hits, passage.text()))

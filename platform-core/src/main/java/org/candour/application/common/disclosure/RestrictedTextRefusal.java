@@ -1,6 +1,7 @@
 package org.candour.application.common.disclosure;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.identifiers.Hit;
@@ -22,11 +23,22 @@ public record RestrictedTextRefusal(RequestContext request) {
    * @param subject what the message calls the text, such as "This"
    */
   public Reason of(Reason.Kind kind, String field, String subject, String text, SearchScope scope) {
+    return of(kind, field, subject, text, scope.own().keySet());
+  }
+
+  /** Returns the reason for refusing a text that gives an address which these cases hide. */
+  Reason ofPlaces(String field, String text, List<String> hiding) {
+    List<CaseRow> cases = hiding.stream().flatMap(id -> request.caseById(id).stream()).toList();
+    return of(Reason.Kind.INPUT, field, "This", text, cases);
+  }
+
+  private Reason of(
+      Reason.Kind kind, String field, String subject, String text, Collection<CaseRow> cases) {
     IndexedText indexed = new IndexedText(text);
     ReadableProtections readable = new ReadableProtections(request, request.person());
     List<Hit> hits = new ArrayList<>();
     Optional<String> allowableIn = Optional.empty();
-    for (CaseRow row : scope.own().keySet()) {
+    for (CaseRow row : cases) {
       RestrictedWords words = readable.in(row.id());
       List<Hit> sentences = indexed.quotationsOf(words.withoutAddresses());
       hits.addAll(sentences);

@@ -91,7 +91,7 @@ public final class SharedTexts {
     };
   }
 
-  private boolean isCase() {
+  boolean isCase() {
     return row.filter(found -> !request.data().cases().isMatter(found.kind())).isPresent();
   }
 
@@ -381,11 +381,14 @@ public final class SharedTexts {
                 .map(JournalEntry::sequence)
                 .collect(Collectors.toSet());
     Journal whole = Journal.of(journal);
-    List<KnownEntry> changes = whole.activeEntries(BusinessEvent.ItemChanged.class).toList();
+    Set<Long> replaced =
+        ItemWordings.replacedIn(whole).stream()
+            .map(JournalEntry::sequence)
+            .collect(Collectors.toSet());
     return whole
         .active()
         .map(KnownEntry::entry)
-        .filter(entry -> !isReworded(entry, changes))
+        .filter(entry -> !replaced.contains(entry.sequence()) && !isRewordedProposal(entry))
         .filter(this::isShared)
         .filter(
             entry ->
@@ -395,24 +398,13 @@ public final class SharedTexts {
         .toList();
   }
 
-  private boolean isReworded(JournalEntry entry, List<KnownEntry> changes) {
-    if (entry.event() instanceof ProposalEvent) {
-      return journal.stream()
-          .anyMatch(
-              later ->
-                  later.sequence() > entry.sequence()
-                      && isSameProposal(entry.event(), later.event()));
-    }
-
-    return changes.stream()
-        .anyMatch(
-            later ->
-                later.sequence() > entry.sequence()
-                    && later.event() instanceof BusinessEvent.ItemChanged change
-                    && ((entry.event() instanceof BusinessEvent.ItemRaised raised
-                            && raised.item().equals(change.item()))
-                        || (entry.event() instanceof BusinessEvent.ItemChanged changed
-                            && changed.item().equals(change.item()))));
+  private boolean isRewordedProposal(JournalEntry entry) {
+    return entry.event() instanceof ProposalEvent
+        && journal.stream()
+            .anyMatch(
+                later ->
+                    later.sequence() > entry.sequence()
+                        && isSameProposal(entry.event(), later.event()));
   }
 
   /** Returns the latest entry that files a finding or, if it is shared, that rewords it. */

@@ -2,9 +2,13 @@ package org.candour.application.common.disclosure;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.candour.application.common.request.RequestContext;
 import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.validation.Journal;
 
 /**
  * The entries of a body's journal that are kept from the caller until the business unit has checked
@@ -25,7 +29,7 @@ public record UncheckedEntries(RequestContext request, String body) {
         new SharedTexts(request, Optional.empty(), request.data().bodyJournal(body).entries());
     DisclosureCheck check = new DisclosureCheck(request);
     return texts.current().stream()
-        .filter(entry -> !entry.metadata().by().person().equals(request.person()))
+        .filter(entry -> !isOwn(entry))
         .filter(
             entry ->
                 tasks.stream()
@@ -38,13 +42,43 @@ public record UncheckedEntries(RequestContext request, String body) {
         .toList();
   }
 
+  /**
+   * Whether a pack or sent minutes would show an item in a former wording that gives a hidden
+   * address. Rewording ends the item's task, but does not change those papers.
+   */
+  public Predicate<BusinessItem> formerlyGaveAddress() {
+    Journal journal = request.data().bodyJournal(body).entries();
+    List<JournalEntry> replaced = ItemWordings.replacedIn(journal);
+    SharedTexts texts = new SharedTexts(request, Optional.empty(), journal);
+    DisclosureCheck check = new DisclosureCheck(request);
+    return item ->
+        replaced.stream()
+            .filter(entry -> ItemWordings.isWordingOf(item, entry) && !isOwn(entry))
+            .flatMap(entry -> texts.in(entry).stream())
+            .anyMatch(passage -> check.search(passage.text(), passage.scope()).closedPlace());
+  }
+
+  /** Whether an entry's text is part of an item of business, and not one of its papers. */
+  static boolean isTextOfItem(JournalEntry entry) {
+    return entry.event().attachedFile().isEmpty()
+        && (entry.event() instanceof BusinessEvent.ItemRaised
+            || entry.event() instanceof BusinessEvent.OfItem);
+  }
+
+  private boolean isOwn(JournalEntry entry) {
+    return entry.metadata().by().person().equals(request.person());
+  }
+
   /** The text is searched again, because a task outlasts an erasure until the list is next read. */
   private static boolean hasClosedMatch(
       SharedTexts texts, DisclosureCheck check, JournalEntry entry) {
     return texts.in(entry).stream()
         .anyMatch(
-            passage ->
-                check.search(passage.text(), passage.scope()).closed().values().stream()
-                    .anyMatch(hits -> !texts.unconfirmed(passage, hits).isEmpty()));
+            passage -> {
+              DisclosureCheck.Matches matches = check.search(passage.text(), passage.scope());
+              return matches.closedPlace()
+                  || matches.closed().values().stream()
+                      .anyMatch(hits -> !texts.unconfirmed(passage, hits).isEmpty());
+            });
   }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.candour.application.common.journal.JournalWriter;
 import org.candour.application.common.request.LoadedCase;
@@ -89,7 +89,9 @@ public record BusinessViewBuilder(
 
   /** Builds the view of a journal that is already loaded. The caller has checked the access. */
   public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
-    return of(bodyFile, meeting, tag, item -> true);
+    VisibleItems items = new VisibleItems(request, meeting.body());
+    boolean isToday = bodyFile.agendasAsAt().equals(Instant.MAX);
+    return of(bodyFile, meeting, tag, isToday ? items::among : items::amongEarlier);
   }
 
   /**
@@ -102,16 +104,22 @@ public record BusinessViewBuilder(
         bodyFile,
         meeting,
         "",
-        item -> readsAll || item.caseId().map(request::hasAccess).orElse(true));
+        all ->
+            new VisibleItems(request, meeting.body())
+                .amongEarlier(all).stream()
+                    .filter(item -> readsAll || item.caseId().map(request::hasAccess).orElse(true))
+                    .toList());
   }
 
   private BusinessView of(
-      BodyFile bodyFile, MeetingStatus meeting, String tag, Predicate<BusinessItem> wanted) {
+      BodyFile bodyFile,
+      MeetingStatus meeting,
+      String tag,
+      UnaryOperator<List<BusinessItem>> shown) {
     BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
     AgendaOrder order = AgendaOrder.of(agenda, meeting);
     List<BusinessItem> all = order.sorted(agenda.at(meeting.meeting()), BusinessItem::id);
-    List<BusinessItem> visible =
-        new VisibleItems(request, meeting.body()).among(all).stream().filter(wanted).toList();
+    List<BusinessItem> visible = shown.apply(all);
     Map<String, List<ItemContent>> content = new ItemContentReader(request, agenda).of(visible);
     List<BusinessView.Item> items =
         visible.stream()

@@ -21,7 +21,9 @@ import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.disclosure.ReferredText;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.application.meetings.business.BusinessView;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.Northshire;
 import org.candour.engine.protections.RestrictedWords;
@@ -34,21 +36,51 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A hidden address in shared text")
 class SharedAddressTest {
   private static final String MOVED = "Mother has moved to the Marlinspike refuge";
+  private static final String LIGHTING = "Lighting at 27 Marlinspike Road";
 
   private SearchScenario at;
   private String meeting;
 
-  private ProtectedFamily hiding(TestStore db, String address) {
+  private SearchScenario booked(TestStore db) {
     at = SearchScenario.on(db);
     meeting = done(at.panel().book(new OnDate(LocalDate.of(2026, 3, 2)))).status().meeting();
+    return at;
+  }
+
+  private ProtectedFamily hiding(TestStore db, String address) {
     return ProtectedFamily.refer(
-        at, "Ivy Sloe", "name=Ros Orlebar;hide-address=yes;address=" + address);
+        booked(db), "Ivy Sloe", "name=Ros Orlebar;hide-address=yes;address=" + address);
+  }
+
+  private TenantUser memberWhoCannotOpen(ProtectedFamily family) {
+    TenantUser member = at.panel().user("nurse");
+    var conflict = new AccessCommand.DeclareConflict(member.person(), "A neighbour.");
+    done(
+        at.casework()
+            .access()
+            .execute(at.manager(), family.reference(), conflict, CommandOptions.now()));
+    return member;
   }
 
   private Outcome<BusinessView> raise(TenantUser author, String title) {
+    return raise(author, title, CommandOptions.now());
+  }
+
+  private Outcome<BusinessView> raise(TenantUser author, String title, CommandOptions options) {
     var item =
         new BusinessCommand.AddItem(title, "", Optional.empty(), false, "", Optional.empty());
-    return at.casework().business().execute(author, "panel", meeting, item, CommandOptions.now());
+    return at.casework().business().execute(author, "panel", meeting, item, options);
+  }
+
+  private static CommandOptions withReason() {
+    return new CommandOptions(
+        EntryBasis.ACT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        Optional.of("It is needed."));
   }
 
   private List<String> agendaOf(TenantUser reader) {
@@ -87,12 +119,7 @@ class SharedAddressTest {
   void waits_for_the_business_unit_if_the_author_cannot_read_it(TestStore db) {
     ProtectedFamily family = hiding(db, "27 Marlinspike Road");
     TenantUser author = at.conflictedColleague(family.reference());
-    TenantUser member = at.panel().user("nurse");
-    var conflict = new AccessCommand.DeclareConflict(member.person(), "A neighbour.");
-    done(
-        at.casework()
-            .access()
-            .execute(at.manager(), family.reference(), conflict, CommandOptions.now()));
+    TenantUser member = memberWhoCannotOpen(family);
 
     done(raise(author, MOVED));
     done(raise(author, "Waiting lists"));
@@ -106,6 +133,68 @@ class SharedAddressTest {
     var confirm = new DisclosureCommand.ConfirmMatches(toCheck().get(0).id(), "Another refuge.");
     done(at.casework().referredTexts().confirm(at.manager(), confirm, CommandOptions.now()));
     assertThat(agendaOf(member)).contains(MOVED);
+  }
+
+  @Test
+  void can_be_kept_with_a_reason_only_if_it_is_a_single_word(TestStore db) {
+    hiding(db, "27 Marlinspike Road, Oakby, MK9 4ZQ");
+    CommandOptions reason = withReason();
+
+    for (String place : List.of("27 Marlinspike Road", "Marlinspike Road", "MK9 4ZQ")) {
+      assertThat(refused(raise(at.manager(), "Lighting at " + place, reason)))
+          .contains("gives an unsafe address", place);
+    }
+    assertThat(refused(raise(at.manager(), MOVED))).contains("part of a hidden address");
+    done(raise(at.manager(), MOVED, reason));
+  }
+
+  @Test
+  void that_is_hidden_later_takes_the_item_from_members_until_it_is_reworded(TestStore db) {
+    ProtectedFamily family = ProtectedFamily.refer(booked(db), "Ivy Sloe", "name=Ros Orlebar");
+    TenantUser member = memberWhoCannotOpen(family);
+    String item = done(raise(at.manager(), LIGHTING)).items().get(0).item().id();
+    done(raise(at.manager(), "Lighting at 8 Zennor Rise"));
+    family.change("address=27 Marlinspike Road");
+    assertThat(agendaOf(member)).contains(LIGHTING);
+    assertThat(toCheck()).isEmpty();
+
+    family.change("hide-address=yes");
+
+    assertThat(agendaOf(member)).contains("Lighting at 8 Zennor Rise").doesNotContain(LIGHTING);
+    assertThat(agendaOf(at.manager())).contains(LIGHTING);
+    var confirm = new DisclosureCommand.ConfirmMatches(toCheck().get(0).id(), "It is needed.");
+    assertThat(
+            refused(
+                at.casework().referredTexts().confirm(at.manager(), confirm, CommandOptions.now())))
+        .contains("gives an unsafe address");
+
+    var change =
+        new BusinessCommand.ChangeItem(item, "Street lights", "", Optional.empty(), false, "");
+    done(
+        at.casework()
+            .business()
+            .execute(at.manager(), "panel", meeting, change, CommandOptions.now()));
+    assertThat(agendaOf(member)).contains("Street lights");
+    assertThat(toCheck()).isEmpty();
+    at.casework().backfills().backfillProtections(member.partnership());
+    List<DisclosureRepository.Task> tasks =
+        db.get(tx -> tx.repository(DisclosureRepository.class).tasks(db.here()));
+    assertThat(tasks).isEmpty();
+  }
+
+  @Test
+  void that_is_hidden_later_outweighs_an_earlier_reason(TestStore db) {
+    ProtectedFamily family =
+        ProtectedFamily.refer(
+            booked(db), "Ivy Sloe", "name=Ros Orlebar;address=27 Marlinspike Road");
+    TenantUser member = memberWhoCannotOpen(family);
+    done(raise(at.manager(), LIGHTING, withReason()));
+    assertThat(agendaOf(member)).contains(LIGHTING);
+
+    family.change("hide-address=yes");
+
+    assertThat(toCheck()).hasSize(1);
+    assertThat(agendaOf(member)).doesNotContain(LIGHTING);
   }
 
   @Test

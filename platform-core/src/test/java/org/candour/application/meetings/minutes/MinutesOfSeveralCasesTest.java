@@ -9,9 +9,11 @@ import org.candour.application.Commands;
 import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
@@ -85,6 +87,52 @@ class MinutesOfSeveralCasesTest {
     assertThat(notes("director", MinutesPart.OTHER)).contains("Elm Road").doesNotContain("Quince");
     assertThat(notes("director", decidedItem)).contains("Elm Road").doesNotContain("Quince");
     assertThat(notes("manager", MinutesPart.OTHER)).as("for a full reader").isEqualTo(NOTE);
+  }
+
+  @Test
+  void in_the_title_of_an_item_is_kept_from_such_a_chair_even_once_it_is_reworded(TestStore db) {
+    meetingAndAnotherCase(db);
+    raise("Lighting at 3 Quince Lane");
+    BusinessView agenda = raise("Parking in Elm Road");
+    execute(new MinutesCommand.SendMinutes(Optional.of(new PersonId("director"))));
+    hideAddress();
+    assertThat(titles("director")).as("for a full reader").contains("Lighting at 3 Quince Lane");
+
+    declareConflict("director");
+
+    assertThat(download("director")).contains("Parking in Elm Road").doesNotContain("Quince");
+    assertThat(titles("director")).contains("Parking in Elm Road").doesNotContain("Quince");
+
+    at = at.minutes(90);
+    for (BusinessView.Item each : agenda.items()) {
+      onBusiness(
+          new BusinessCommand.ChangeItem(
+              each.item().id(), "A street", "", Optional.empty(), false, ""));
+    }
+
+    assertThat(download("director")).contains("Parking in Elm Road").doesNotContain("Quince");
+    assertThat(titles("director")).contains("Parking in Elm Road").doesNotContain("Quince");
+  }
+
+  private BusinessView raise(String title) {
+    return onBusiness(
+        new BusinessCommand.AddItem(title, "", Optional.empty(), false, "", Optional.empty()));
+  }
+
+  private BusinessView onBusiness(BusinessCommand command) {
+    return done(
+        at.casework()
+            .business()
+            .execute(at.user("manager"), "panel", meeting, command, CommandOptions.now()));
+  }
+
+  private String titles(String reader) {
+    return at.casework()
+        .minutes()
+        .view(at.user(reader), "panel", meeting, Optional.empty())
+        .orElseThrow()
+        .parts()
+        .toString();
   }
 
   @Test
