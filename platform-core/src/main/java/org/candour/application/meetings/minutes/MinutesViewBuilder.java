@@ -86,7 +86,7 @@ record MinutesViewBuilder(
     }
     if (wanted == 0) {
       return Optional.of(
-          view(generator, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of()));
+          view(generator, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of(), 0));
     }
     if (wanted < next) {
       Submission sent = confirmed.get(wanted - 1);
@@ -106,10 +106,11 @@ record MinutesViewBuilder(
         generator.parts().stream()
             .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
     Optional<MinutesGenerator> then = draft.asSent(sent);
+    Optional<BusinessView> business = then.map(MinutesGenerator::business);
     // Minutes that were sent without a standing item must not gain it afterwards.
     Set<String> untaken =
-        then.stream()
-            .flatMap(known -> known.business().items().stream())
+        business.stream()
+            .flatMap(known -> known.items().stream())
             .map(BusinessView.Item::item)
             .filter(item -> !item.isTouched() && !sent.texts().containsKey(item.id()))
             .map(BusinessItem::id)
@@ -119,7 +120,9 @@ record MinutesViewBuilder(
             .filter(part -> !untaken.contains(part.id()))
             .map(part -> asSent(part, Optional.ofNullable(now.get(part.id())), sent))
             .toList();
-    return view(generator, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
+    int hidden = business.map(BusinessView::hidden).orElse(0);
+    return view(
+        generator, version, confirmed, state, Optional.of(sent), Optional.empty(), parts, hidden);
   }
 
   private static MinutesPart asSent(
@@ -171,7 +174,8 @@ record MinutesViewBuilder(
             .last()
             .flatMap(Submission::answer)
             .filter(chairResponse -> !chairResponse.confirmed()),
-        parts);
+        parts,
+        0);
   }
 
   Map<String, MinutesTextRow> texts() {
@@ -205,7 +209,8 @@ record MinutesViewBuilder(
       State state,
       Optional<Submission> sent,
       Optional<ChairResponse> returned,
-      List<MinutesPart> parts) {
+      List<MinutesPart> parts,
+      int hiddenAsSent) {
     boolean writes =
         version > confirmed
             && request.caller().inBusinessUnit()
@@ -225,14 +230,18 @@ record MinutesViewBuilder(
         sent.map(submission -> sending(submission, generator)),
         returned.map(answer -> comment(answer, generator)).orElse(""),
         restricted.apply(parts, generator),
-        version == 0 ? MinutesView.Omissions.NONE : omissions(generator, parts),
+        version == 0 ? MinutesView.Omissions.NONE : omissions(generator, parts, hiddenAsSent),
         writes,
         awaitsCaller(sent, state),
         writes ? chairs(generator) : List.of());
   }
 
-  private MinutesView.Omissions omissions(MinutesGenerator generator, List<MinutesPart> parts) {
-    int leftOut = leftOut(generator, parts.stream().map(MinutesPart::id).toList());
+  /**
+   * An item that has been reworded can be hidden in the sent minutes, although it is shown today.
+   */
+  private MinutesView.Omissions omissions(
+      MinutesGenerator generator, List<MinutesPart> parts, int hiddenAsSent) {
+    int leftOut = leftOut(generator, parts.stream().map(MinutesPart::id).toList(), hiddenAsSent);
     if (leftOut == 0) {
       return MinutesView.Omissions.NONE;
     }
@@ -271,7 +280,7 @@ record MinutesViewBuilder(
     if (answer.reason().isEmpty()) {
       return "The chair’s comment has been erased.";
     }
-    return leftOut(generator, generator.parts().stream().map(MinutesGenerator.Part::id).toList())
+    return leftOut(generator, generator.parts().stream().map(MinutesGenerator.Part::id).toList(), 0)
             == 0
         ? answer.reason()
         : "You cannot see the chair’s comment because it may be about a case that you cannot see.";
@@ -282,12 +291,12 @@ record MinutesViewBuilder(
         && sent.filter(submission -> submission.chair().equals(request.person())).isPresent();
   }
 
-  private static int leftOut(MinutesGenerator generator, List<String> parts) {
+  private static int leftOut(MinutesGenerator generator, List<String> parts, int hiddenAsSent) {
     return (int)
             generator.meeting().items().stream()
                 .filter(item -> !parts.contains(item.item()))
                 .count()
-        + generator.business().hidden();
+        + Math.max(hiddenAsSent, generator.business().hidden());
   }
 
   private static MinutesView.Sending sending(Submission sent, MinutesGenerator generator) {

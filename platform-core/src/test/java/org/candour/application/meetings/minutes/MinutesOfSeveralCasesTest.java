@@ -112,6 +112,12 @@ class MinutesOfSeveralCasesTest {
 
     assertThat(download("director")).contains("Parking in Elm Road").doesNotContain("Quince");
     assertThat(titles("director")).contains("Parking in Elm Road").doesNotContain("Quince");
+    assertThat(minutes("director").omissions().allowConfirmation()).isFalse();
+
+    at = at.minutes(100);
+    execute(new MinutesCommand.SendMinutes(Optional.of(new PersonId("director"))));
+
+    assertThat(minutes("director").omissions().allowConfirmation()).as("once sent again").isTrue();
   }
 
   private BusinessView raise(String title) {
@@ -127,12 +133,14 @@ class MinutesOfSeveralCasesTest {
   }
 
   private String titles(String reader) {
+    return minutes(reader).parts().toString();
+  }
+
+  private MinutesView minutes(String reader) {
     return at.casework()
         .minutes()
         .view(at.user(reader), "panel", meeting, Optional.empty())
-        .orElseThrow()
-        .parts()
-        .toString();
+        .orElseThrow();
   }
 
   @Test
