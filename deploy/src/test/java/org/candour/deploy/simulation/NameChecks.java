@@ -218,7 +218,7 @@ final class NameChecks {
             .filter(
                 outcome ->
                     Pattern.compile(
-                            "(?i)(to carry out an? |we recommended an? |, was “)"
+                            "(?i)(to carry out an? |we recommended an? |the outcome “)"
                                 + Pattern.quote(outcome.label()))
                         .matcher(text)
                         .find())
