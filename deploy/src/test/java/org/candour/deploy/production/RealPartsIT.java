@@ -230,6 +230,8 @@ class RealPartsIT {
     Path plain = host.directory("var/lib/plain-backups").resolve("monday");
     Map<String, String> withoutKey = new HashMap<>(OWNER);
     withoutKey.put("CANDOUR_BACKUP_KEY", "");
+    release.run(withoutKey, "backup", plain.toString(), "no-keys").expect(2, "backup-encryption");
+    withoutKey.put("CANDOUR_SAFEGUARDS_WAIVED", "maintained-server,backup-encryption");
     release.run(withoutKey, "backup", plain.toString(), "no-keys").expect(0);
     assertThat(filesThatNameTheChild(plain)).isNotEmpty();
 
