@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.people.auth.SessionLimits;
 import org.candour.application.people.auth.SessionService;
 import org.candour.deploy.benchmark.LoadResult.Reading;
@@ -27,6 +28,12 @@ final class LoadedNode implements AutoCloseable {
   private static final List<String> PARTNERS = List.of("tom-ferris", "imran-qureshi", "priya-nair");
 
   private static final long SIGNING_SECONDS = 300;
+
+  /**
+   * Each client reads its answers on one thread. On busy cores a single thread falls behind, and
+   * its delay would be counted as the service's.
+   */
+  private static final int CLIENTS = 8;
 
   private final HostedService service;
   private final ProcessorClock processors;
@@ -71,12 +78,7 @@ final class LoadedNode implements AutoCloseable {
     long unitUsers = IntStream.range(0, count).filter(LoadedNode::isInUnit).count();
     int largestUnit = (int) ((unitUsers + partnerships - 1) / partnerships);
     DemoSignInClient door = service.running().door();
-    // without a thread pool, whose hand-overs would take CPU time from the service
-    HttpClient http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .executor(Runnable::run)
-            .build();
+    List<HttpClient> clients = Stream.generate(LoadedNode::newClient).limit(CLIENTS).toList();
     try (CloseableStore store = service.running().openStore()) {
       Duration day = Duration.ofDays(1);
       SessionService sessions =
@@ -93,13 +95,22 @@ final class LoadedNode implements AutoCloseable {
         PersonId person = PartnershipCopier.person(names.get((copy + place) % names.size()), copy);
         users.add(
             new SimulatedPageUser(
-                PageClient.of(door, sessions.begin(person, Optional.empty()).value()).using(http),
+                PageClient.of(door, sessions.begin(person, Optional.empty()).value())
+                    .using(clients.get(user % CLIENTS)),
                 PartnershipCopier.partnership(copy),
                 unit ? opened : List.of(),
                 unit ? share(open, place, largestUnit) : List.of(),
                 user * 7_919L));
       }
     }
+  }
+
+  /** It has no thread pool, whose hand-overs would take CPU time from the service. */
+  private static HttpClient newClient() {
+    return HttpClient.newBuilder()
+        .version(HttpClient.Version.HTTP_1_1)
+        .executor(Runnable::run)
+        .build();
   }
 
   /** Three in five users, so that the share of saves does not depend on the number of users. */
