@@ -34,9 +34,9 @@ public class BulkheadSlot {
   private Optional<Bulkhead.Permit> heavy = Optional.empty();
 
   /** Waits for a slot for a read; false if the node is too busy. */
-  boolean acquireRead(ContainerRequestContext request, @Nullable Principal user) {
+  boolean acquireRead(@Nullable String partnership, String user) {
     readSince = OptionalLong.of(System.nanoTime());
-    read = acquire(bulkheads.reads(), request, user, READ_PATIENCE);
+    read = acquire(bulkheads.reads(), partnership, user, READ_PATIENCE);
     return read.isPresent();
   }
 
@@ -48,7 +48,7 @@ public class BulkheadSlot {
           readSince.isPresent()
               ? HEAVY_READ_PATIENCE.minusNanos(System.nanoTime() - readSince.getAsLong())
               : HEAVY_WRITE_PATIENCE;
-      heavy = acquire(bulkheads.heavy(), request, user, patience);
+      heavy = acquire(bulkheads.heavy(), partnershipOf(request), user.getName(), patience);
     }
     return heavy.isPresent();
   }
@@ -68,16 +68,15 @@ public class BulkheadSlot {
     return user == null ? "" : user.getName();
   }
 
+  static @Nullable String partnershipOf(ContainerRequestContext request) {
+    return request.getUriInfo().getPathParameters().getFirst("partnership");
+  }
+
   /** A request that is not about one partnership counts against its user alone. */
   private static Optional<Bulkhead.Permit> acquire(
-      Bulkhead bulkhead,
-      ContainerRequestContext request,
-      @Nullable Principal user,
-      Duration patience) {
-    String name = userName(user);
-    String partnership = request.getUriInfo().getPathParameters().getFirst("partnership");
+      Bulkhead bulkhead, @Nullable String partnership, String user, Duration patience) {
     Bulkhead.Permit permit =
-        bulkhead.request(partnership == null ? "user " + name : partnership, name);
+        bulkhead.request(partnership == null ? "user " + user : partnership, user);
     return permit.await(patience) ? Optional.of(permit) : Optional.empty();
   }
 }

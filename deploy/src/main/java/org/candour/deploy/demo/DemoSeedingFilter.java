@@ -11,7 +11,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +23,7 @@ import org.candour.api.common.problem.Problem;
 import org.candour.api.common.problem.ProblemType;
 import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.http.Admission;
 import org.candour.web.common.error.ProblemPage;
 import org.candour.web.common.filter.SecurityHeadersFilter;
 import org.candour.web.common.rendering.TemplateRenderer;
@@ -40,6 +40,7 @@ public class DemoSeedingFilter implements Filter {
 
   @Inject DemoSeedingQueue queue;
   @Inject TemplateRenderer templates;
+  @Inject Admission admission;
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
@@ -48,6 +49,7 @@ public class DemoSeedingFilter implements Filter {
       String path = http.getServletPath() + Objects.requireNonNullElse(http.getPathInfo(), "");
       Optional<String> person =
           Optional.ofNullable(http.getUserPrincipal()).map(Principal::getName);
+      admission.giveWay(); // pages that need no more seeding must not wait behind this one
       try {
         if (!queue.awaitUnlessStalled(needed(http.getMethod(), path, person))) {
           sendNotReady(path, http, (HttpServletResponse) response);
@@ -97,9 +99,7 @@ public class DemoSeedingFilter implements Filter {
       response.setContentType(Problem.MEDIA_TYPE);
       response.getOutputStream().write(JsonSerialisation.MAPPER.writeValueAsBytes(problem));
     } else {
-      String page = ProblemPage.demoNotReady().render(templates);
-      response.setContentType("text/html;charset=UTF-8");
-      response.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));
+      ProblemPage.demoNotReady().writeTo(response, templates);
     }
   }
 }

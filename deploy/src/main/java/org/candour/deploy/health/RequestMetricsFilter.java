@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.logging.Logger;
 import org.candour.application.common.store.DatabaseBudget;
+import org.candour.http.Admission;
 import org.candour.http.EndpointNameFilter;
 import org.candour.http.IncompleteRequestException;
 import org.candour.http.RequestId;
@@ -79,7 +80,8 @@ public class RequestMetricsFilter implements Filter {
 
   private void measure(HttpServletRequest asked, HttpServletResponse answer, FilterChain chain)
       throws IOException, ServletException {
-    long begun = System.nanoTime();
+    // a page may have waited for its turn before any filter
+    long begun = Admission.askedAt(asked).orElseGet(System::nanoTime);
     int status = SERVER_ERROR; // the status of an uncaught exception
     try {
       chain.doFilter(new LostClientRequest(asked), new LostClientResponse(answer));

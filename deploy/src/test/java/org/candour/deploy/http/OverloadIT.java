@@ -13,6 +13,7 @@ import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.Http;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.SharedService;
+import org.candour.http.RequestId;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.FormElement;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +26,12 @@ class OverloadIT extends AbstractHttpTestCase {
   /** More than a partnership may run on a node of any size. */
   private static final int READS = 13;
 
+  /** More than a node has database connections. */
+  private static final int CROWD = 40;
+
   private static final String SLEEP = "select sleep(300)";
+  private static final String WAITING_FOR_LOCK =
+      "select count(*) from information_schema.processlist where state like 'Waiting for table%'";
   private static final String NAME = "fact-subject-name";
 
   private final DatabaseClient database = new DatabaseClient(SharedService.get().home());
@@ -44,12 +50,12 @@ class OverloadIT extends AbstractHttpTestCase {
     String form = changedForm(unit.get(details));
     List<CompletableFuture<RawHttpResponse>> all = new ArrayList<>();
 
-    String lock = lockDrafts();
+    String lock = lock("draft");
     try {
       List<CompletableFuture<RawHttpResponse>> pages =
-          flood(() -> unit.get("/p/mk-together/policy/draft"));
+          flood(READS, () -> unit.get("/p/mk-together/policy/draft"));
       List<CompletableFuture<RawHttpResponse>> calls =
-          flood(() -> unit.api("GET", MK + "/drafts", ""));
+          flood(READS, () -> unit.api("GET", MK + "/drafts", ""));
       all.addAll(pages);
       all.addAll(calls);
 
@@ -80,16 +86,57 @@ class OverloadIT extends AbstractHttpTestCase {
         .containsPattern("candour_requests_refused_total\\{queue=\"read\"} [1-9]");
   }
 
+  @Test
+  void pages_wait_for_their_turn_without_taking_the_connections_that_saves_need() {
+    RawHttpUser unit = businessUnit();
+    String aCase = child(unit.waitingForRateLimits(), "Robin Ashdown");
+    assertPage(200, unit.get(page(aCase)));
+    List<CompletableFuture<RawHttpResponse>> pages = List.of();
+
+    String lock = lock("sign_in_session");
+    try {
+      pages = flood(CROWD, () -> unit.get(page(aCase)));
+
+      RawHttpResponse refused = first(pages);
+      assertSays(503, "The service is busy", refused);
+      assertThat(refused.body()).contains(refused.header(RequestId.HEADER).orElseThrow());
+      assertThat(Integer.parseInt(database.query(WAITING_FOR_LOCK))).isBetween(1, READS - 1);
+      done(
+          unit,
+          aCase + "/entries",
+          "{'do': 'record-facts', 'facts': {'subject-name': 'Sam Reed'}}");
+    } finally {
+      database.query("kill query " + lock);
+      pages.forEach(CompletableFuture::join);
+    }
+
+    assertThat(pages).extracting(page -> page.join().status()).contains(200);
+    assertSays(200, "Sam Reed", unit.get(page(aCase)));
+  }
+
+  @Test
+  void a_session_that_has_ended_opens_no_page_although_the_queue_knows_it() {
+    RawHttpUser user = RawHttpUser.signedIn(baseUrl(), "martin-ellery");
+    assertPage(200, user.get("/p/mk-together/work"));
+    RawHttpUser withOldCookie = user.copy();
+
+    user.post("/sign-out");
+
+    assertThat(withOldCookie.get("/p/mk-together/work").header("Location").orElseThrow())
+        .contains("/sign-in");
+  }
+
   /** Returns the id of the connection that holds the lock until its query is killed. */
-  private String lockDrafts() {
-    threads.execute(() -> database.query("lock tables candour.draft write; " + SLEEP));
+  private String lock(String table) {
+    threads.execute(() -> database.query("lock tables candour." + table + " write; " + SLEEP));
     String holder = "select id from information_schema.processlist where info = '" + SLEEP + "'";
     return Polling.until("the table is locked", () -> database.query(holder), id -> !id.isEmpty());
   }
 
-  private List<CompletableFuture<RawHttpResponse>> flood(Supplier<RawHttpResponse> request) {
+  private List<CompletableFuture<RawHttpResponse>> flood(
+      int count, Supplier<RawHttpResponse> request) {
     return Stream.generate(() -> CompletableFuture.supplyAsync(request, threads))
-        .limit(READS)
+        .limit(count)
         .toList();
   }
 

@@ -16,6 +16,7 @@ import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.candour.application.common.store.DatabaseUnavailableException;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.people.auth.SessionService;
 import org.candour.application.people.auth.SessionState;
+import org.candour.http.QueuedSessions;
 import org.candour.http.SessionCookie;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +50,17 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   private final VerifiedTokens verified = new VerifiedTokens();
   private @Nullable BeanManager beans;
   private @Nullable SessionService sessions;
+  private @Nullable QueuedSessions queue;
   private volatile @Nullable HttpAuthenticationMechanism verifying;
 
   /** Required for the CDI proxy. */
   public SessionOrBearerMechanism() {}
 
   @Inject
-  SessionOrBearerMechanism(BeanManager beans, SessionService sessions) {
+  SessionOrBearerMechanism(BeanManager beans, SessionService sessions, QueuedSessions queue) {
     this.beans = beans;
     this.sessions = sessions;
+    this.queue = queue;
   }
 
   @Override
@@ -115,11 +119,18 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   }
 
   private Optional<SessionState> lookUpSession(HttpServletRequest request, String path) {
-    SessionService all = java.util.Objects.requireNonNull(sessions);
+    SessionService all = Objects.requireNonNull(sessions);
+    QueuedSessions queued = Objects.requireNonNull(queue);
     boolean onlyLooking = path.equals(SESSION_POLL_PATH) && request.getMethod().equals("GET");
     try {
       return SessionCookie.in(request)
-          .flatMap(secret -> onlyLooking ? all.peek(secret) : all.touch(secret));
+          .flatMap(
+              secret ->
+                  queued.lookUp(
+                      request,
+                      path,
+                      secret,
+                      () -> onlyLooking ? all.peek(secret) : all.touch(secret)));
     } catch (DatabaseUnavailableException | WriteConflictException away) {
       // deferred: thrown here, the container would handle it and the posted form would be lost
       request.setAttribute(SessionState.NOT_KNOWN, away);
@@ -137,7 +148,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   }
 
   private HttpAuthenticationMechanism findJwtMechanism() {
-    BeanManager all = java.util.Objects.requireNonNull(beans);
+    BeanManager all = Objects.requireNonNull(beans);
     Stream<Bean<?>> mechanisms =
         all.getBeans(HttpAuthenticationMechanism.class, Any.Literal.INSTANCE).stream();
     Bean<?> bean =

@@ -11,7 +11,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.candour.web.common.rendering.TemplateRenderer;
 
 /**
@@ -45,11 +44,8 @@ public class ErrorPageFilter implements Filter {
 
     @Override
     public void sendError(int status) throws IOException {
-      byte[] page = ProblemPage.of(status).render(templates).getBytes(StandardCharsets.UTF_8);
       resetBuffer();
-      setStatus(status);
-      setContentType("text/html;charset=UTF-8");
-      getOutputStream().write(page);
+      ProblemPage.of(status).writeTo(this, templates);
       flushBuffer();
     }
 

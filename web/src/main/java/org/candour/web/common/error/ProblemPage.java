@@ -1,8 +1,11 @@
 package org.candour.web.common.error;
 
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,6 +66,15 @@ public record ProblemPage(
         .type(MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"))
         .entity(render(templates))
         .build();
+  }
+
+  /** Sends the page from a servlet filter. */
+  public void writeTo(HttpServletResponse response, TemplateRenderer templates) throws IOException {
+    byte[] page = render(templates).getBytes(StandardCharsets.UTF_8);
+    response.setStatus(status);
+    response.setContentType("text/html;charset=UTF-8");
+    response.setContentLength(page.length);
+    response.getOutputStream().write(page);
   }
 
   /** Renders the page as HTML. */
