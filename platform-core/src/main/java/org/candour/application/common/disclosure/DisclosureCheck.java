@@ -2,6 +2,7 @@ package org.candour.application.common.disclosure;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +78,8 @@ public final class DisclosureCheck {
       boolean restricted,
       List<String> hiding,
       boolean closedPlace) {
+    private static final Matches NONE = new Matches(List.of(), Map.of(), false, List.of(), false);
+
     public boolean isEmpty() {
       return shown.isEmpty() && closed.isEmpty();
     }
@@ -154,6 +157,10 @@ public final class DisclosureCheck {
     if (scope.others() != SearchScope.Others.NONE) {
       searches.addAll(caseSearches(scope, whole));
       searches.addAll(referralSearches(scope, whole));
+    }
+    if (searches.isEmpty() && !scope.hasAddedOrRestrictedDetails()) {
+      // Nothing is left to seek, so the texts need not be indexed again one by one.
+      return Collections.nCopies(texts.size(), Matches.NONE);
     }
     Function<IndexedText, List<Hit>> added = anyPart(scope.added());
     return texts.stream()

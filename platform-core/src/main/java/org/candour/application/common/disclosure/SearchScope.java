@@ -37,6 +37,11 @@ public record SearchScope(
     return new SearchScope(Map.of(), Map.of(), own, Others.PEOPLE_AND_REFERENCES, Set.of());
   }
 
+  boolean hasAddedOrRestrictedDetails() {
+    return !added.equals(CaseIdentifiers.none())
+        || own.values().stream().anyMatch(details -> !details.restricted().isEmpty());
+  }
+
   /** Returns the details of another case, or of a referral, that are searched for. */
   CaseIdentifiers soughtIn(String reference, CaseIdentifiers details) {
     return others == Others.PEOPLE ? details.ofPeople(reference) : details;
