@@ -17,6 +17,9 @@ import org.candour.engine.protections.RestrictedWords;
  * only words whose source the author may read, and gives no cause if there are none.
  */
 public record RestrictedTextRefusal(RequestContext request) {
+  private static final String QUOTES = "quotes an answer that an agency has restricted";
+  private static final String GIVES_ADDRESS = "gives a hidden address";
+
   /**
    * Returns the reason for refusing a text.
    *
@@ -38,12 +41,16 @@ public record RestrictedTextRefusal(RequestContext request) {
     ReadableProtections readable = new ReadableProtections(request, request.person());
     List<Hit> hits = new ArrayList<>();
     Optional<String> allowableIn = Optional.empty();
+    boolean quotes = false;
+    boolean givesAddress = false;
     for (CaseRow row : cases) {
       RestrictedWords words = readable.in(row.id());
       List<Hit> sentences = indexed.quotationsOf(words.withoutAddresses());
       hits.addAll(sentences);
       List<Hit> places = Hit.withoutOverlaps(indexed.quotationsOf(words.onlyAddresses()));
       hits.addAll(places);
+      quotes |= !sentences.isEmpty();
+      givesAddress |= !places.isEmpty();
       boolean onlyStreets =
           indexed.quotationsOf(words.onlyAddresses().distinctive()).isEmpty()
               && places.stream().anyMatch(place -> words.isPartOfAddress(place.in(text)));
@@ -54,7 +61,9 @@ public record RestrictedTextRefusal(RequestContext request) {
     boolean named = !hits.isEmpty();
     String problem =
         named
-            ? " quotes an answer that an agency has restricted, or gives an unsafe address: "
+            ? " "
+                + cause(quotes, givesAddress)
+                + ": "
                 + DisclosureGate.listed(Hit.withoutOverlaps(hits), text)
             : " cannot be shared as it is written.";
     String remedy =
@@ -66,5 +75,12 @@ public record RestrictedTextRefusal(RequestContext request) {
         Optional.empty(),
         Optional.of(field),
         allowableIn);
+  }
+
+  private static String cause(boolean quotes, boolean givesAddress) {
+    if (!quotes) {
+      return GIVES_ADDRESS;
+    }
+    return givesAddress ? QUOTES + " and " + GIVES_ADDRESS : QUOTES;
   }
 }

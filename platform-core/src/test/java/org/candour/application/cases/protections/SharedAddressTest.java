@@ -142,7 +142,7 @@ class SharedAddressTest {
 
     for (String place : List.of("27 Marlinspike Road", "Marlinspike Road", "MK9 4ZQ")) {
       assertThat(refused(raise(at.manager(), "Lighting at " + place, reason)))
-          .contains("gives an unsafe address", place);
+          .contains("This gives a hidden address", place);
     }
     assertThat(refused(raise(at.manager(), MOVED))).contains("part of a hidden address");
     done(raise(at.manager(), MOVED, reason));
@@ -166,7 +166,7 @@ class SharedAddressTest {
     assertThat(
             refused(
                 at.casework().referredTexts().confirm(at.manager(), confirm, CommandOptions.now())))
-        .contains("gives an unsafe address");
+        .contains("This gives a hidden address");
 
     var change =
         new BusinessCommand.ChangeItem(item, "Street lights", "", Optional.empty(), false, "");

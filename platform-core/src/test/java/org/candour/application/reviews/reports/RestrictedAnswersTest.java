@@ -399,11 +399,21 @@ class RestrictedAnswersTest {
 
     markUnsafe();
 
-    for (String text :
-        List.of("Visit, as she fears the father.", "Visit OK1 2AB.", "Visit 3 Quince Wd.")) {
+    String quotes = "This quotes an answer that an agency has restricted";
+    Map<String, String> causes =
+        Map.of(
+            "Visit, as she fears the father.",
+            quotes + ": ",
+            "Visit OK1 2AB.",
+            "This gives a hidden address: ",
+            "Visit 3 Quince Wd.",
+            "This gives a hidden address: ",
+            "Visit OK1 2AB, as she fears the father.",
+            quotes + " and gives a hidden address: ");
+    for (Map.Entry<String, String> cause : causes.entrySet()) {
       var recommend =
           new ActionCommand.AgreeActions(
-              REVIEW, Optional.empty(), Optional.empty(), Optional.of(text), List.of());
+              REVIEW, Optional.empty(), Optional.empty(), Optional.of(cause.getKey()), List.of());
       Outcome<CaseView> outcome =
           at.casework()
               .cases()
@@ -412,10 +422,7 @@ class RestrictedAnswersTest {
                   council.reference(),
                   recommend,
                   CommandOptions.now().confirmingMatches("It is needed."));
-      assertThat(outcome)
-          .isInstanceOf(Outcome.Refused.class)
-          .asString()
-          .contains("an agency has restricted, or gives an unsafe address");
+      assertThat(outcome).isInstanceOf(Outcome.Refused.class).asString().contains(cause.getValue());
     }
 
     var warning =
