@@ -1,14 +1,11 @@
 package org.candour.application.meetings;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.common.disclosure.UncheckedEntries;
 import org.candour.application.common.request.RequestContext;
-import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.engine.meetings.BusinessItem;
 
 /**
@@ -26,9 +23,7 @@ public record VisibleItems(RequestContext request, String body) {
     Set<Long> sequences = withheld.stream().map(JournalEntry::sequence).collect(Collectors.toSet());
     Set<String> unchecked =
         withheld.stream()
-            .map(JournalEntry::event)
-            .filter(event -> event.attachedFile().isEmpty())
-            .flatMap(event -> itemOf(event).stream())
+            .flatMap(entry -> UncheckedEntries.itemWithTextOf(entry).stream())
             .collect(Collectors.toSet());
     return items.stream()
         .filter(item -> !unchecked.contains(item.id()))
@@ -45,14 +40,5 @@ public record VisibleItems(RequestContext request, String body) {
             .filter(new UncheckedEntries(request, body).formerlyGaveAddress().negate())
             .toList()
         : visible;
-  }
-
-  private static Optional<String> itemOf(JournalEvent event) {
-    if (event instanceof BusinessEvent.ItemRaised raised) {
-      return Optional.of(raised.item());
-    }
-    return event instanceof BusinessEvent.OfItem ofItem
-        ? Optional.of(ofItem.item())
-        : Optional.empty();
   }
 }

@@ -40,6 +40,14 @@ public sealed interface BusinessEvent extends JournalEvent {
     return Optional.of(((MeetingPublished) this).meeting());
   }
 
+  /** Returns the item of business that an event raises or is about, if there is one. */
+  static Optional<String> itemOf(JournalEvent event) {
+    if (event instanceof ItemRaised raised) {
+      return Optional.of(raised.item());
+    }
+    return event instanceof OfItem ofItem ? Optional.of(ofItem.item()) : Optional.empty();
+  }
+
   /** An event about an item at one meeting. */
   interface OfItem {
     String meeting();

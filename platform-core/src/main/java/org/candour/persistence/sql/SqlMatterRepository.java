@@ -44,6 +44,14 @@ public record SqlMatterRepository(Sql sql) implements MatterRepository {
   }
 
   @Override
+  public List<CaseRow> all(PartnershipId partnership) {
+    return sql.query(
+        "select * from review_case where partnership = ? and matter = true",
+        SqlCaseRepository::row,
+        List.of(partnership));
+  }
+
+  @Override
   public List<CaseRow> ofType(PartnershipId partnership, String type) {
     return sql.query(
         "select * from review_case force index (review_case_kind) where partnership = ? and matter and kind = ? order by id",

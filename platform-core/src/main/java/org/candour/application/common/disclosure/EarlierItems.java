@@ -14,7 +14,8 @@ import org.candour.engine.validation.KnownEntry;
 
 /**
  * Finds the items of business that give an address which was hidden after they were saved. Each
- * becomes one of the {@link UncheckedEntries}, and a task for the business unit.
+ * becomes one of the {@link UncheckedEntries}, and a task for the business unit. {@link
+ * EarlierMatters} searches audits and registers at the same time.
  */
 public record EarlierItems(ReferralSource in) {
   /** Follows a change in what a case protects. */
@@ -27,6 +28,7 @@ public record EarlierItems(ReferralSource in) {
         .flatMap(version -> version.bodies().keySet().stream())
         .distinct()
         .forEach(body -> refer(body, caseId, addresses));
+    new EarlierMatters(in).refer(caseId, addresses.placesAcrossCases());
   }
 
   private void refer(String body, String caseId, RestrictedWords addresses) {
@@ -43,7 +45,8 @@ public record EarlierItems(ReferralSource in) {
             .flatMap(confirmation -> confirmation.entries().stream())
             .collect(Collectors.toSet());
     for (JournalEntry entry : journal.active().map(KnownEntry::entry).toList()) {
-      if (UncheckedEntries.isTextOfItem(entry) && !replaced.contains(entry.sequence())) {
+      if (UncheckedEntries.itemWithTextOf(entry).isPresent()
+          && !replaced.contains(entry.sequence())) {
         // A reason can keep a single word, which may be a coincidence.
         RestrictedWords sought = confirmed.contains(entry.sequence()) ? places : anyPart;
         List<String> texts = RestrictedWords.textsOf(entry, field -> true);

@@ -15,6 +15,7 @@ import org.candour.application.common.store.disclosure.DisclosureRepository;
  * @param meeting the meeting that it belongs to, if any
  * @param matches those in the text, and the first few in its file
  * @param withheld whether it is kept from outsiders meanwhile
+ * @param confirmable false if it gives a hidden address, which no reason allows
  */
 public record ReferredText(
     DisclosureRepository.Task task,
@@ -26,7 +27,8 @@ public record ReferredText(
     MatchedRecord matched,
     Optional<String> file,
     List<IdentifierMatch> matches,
-    boolean withheld) {
+    boolean withheld,
+    boolean confirmable) {
   public String id() {
     return task.subject() + "." + task.sequence() + "." + task.caseId();
   }
@@ -42,6 +44,7 @@ public record ReferredText(
         matched,
         file,
         Stream.concat(matches.stream(), more.stream()).toList(),
-        withheld);
+        withheld,
+        confirmable);
   }
 }

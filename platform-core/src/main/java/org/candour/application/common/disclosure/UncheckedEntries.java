@@ -58,11 +58,10 @@ public record UncheckedEntries(RequestContext request, String body) {
             .anyMatch(passage -> check.search(passage.text(), passage.scope()).closedPlace());
   }
 
-  /** Whether an entry's text is part of an item of business, and not one of its papers. */
-  static boolean isTextOfItem(JournalEntry entry) {
-    return entry.event().attachedFile().isEmpty()
-        && (entry.event() instanceof BusinessEvent.ItemRaised
-            || entry.event() instanceof BusinessEvent.OfItem);
+  /** Returns the item of business that an entry's text is part of. Empty for one of its papers. */
+  public static Optional<String> itemWithTextOf(JournalEntry entry) {
+    return BusinessEvent.itemOf(entry.event())
+        .filter(item -> entry.event().attachedFile().isEmpty());
   }
 
   private boolean isOwn(JournalEntry entry) {

@@ -27,7 +27,12 @@ public final class Clues {
 
   /** Words that begin with each of these terms, or with the terms run together, in any value. */
   public static Clues toText(List<String> terms) {
-    return new Clues(beginnings(terms, WordKeys.LONG), true);
+    return toAnyText(List.of(terms));
+  }
+
+  /** The same for the terms of any one of these phrases. */
+  public static Clues toAnyText(Collection<List<String>> phrases) {
+    return new Clues(phrases.stream().flatMap(terms -> beginnings(terms, WordKeys.LONG)), true);
   }
 
   /** The same for the terms of any one of these names or dates, in the details. */

@@ -19,6 +19,9 @@ public interface MatterRepository {
   /** Returns the matters that the scope has access to, newest first. */
   List<CaseRow> accessibleTo(PartnershipId partnership, AccessScope scope);
 
+  /** Returns every matter, without checking access. */
+  List<CaseRow> all(PartnershipId partnership);
+
   /** Returns the matters of one type, oldest first, without checking access. */
   List<CaseRow> ofType(PartnershipId partnership, String type);
 }
