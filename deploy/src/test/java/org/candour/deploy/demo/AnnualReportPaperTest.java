@@ -2,6 +2,7 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.fixture.Commands.erasure;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -230,6 +231,16 @@ class AnnualReportPaperTest {
                     Optional.empty())));
     assertThat(paper(MK, 2020)).isEqualTo(paper);
     assertThat(view(2020).gaps().toString()).contains("changed after approval");
+    assertThat(paper.toString()).doesNotContain("erased");
+
+    fixture.demo.onCase(MK, reference, erasure(proposal, "contributions"));
+
+    ReportTable erased = view(2020).table("money--agency-contributions").orElseThrow();
+    assertThat(erased.lines()).isEmpty();
+    assertThat(erased.toString())
+        .contains("The amounts in 1 entry have been erased, so no total can be given.")
+        .doesNotContain("no entries");
+    assertThat(view(2020).gaps().toString()).contains("has been erased");
   }
 
   @Test

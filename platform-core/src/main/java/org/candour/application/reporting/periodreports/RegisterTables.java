@@ -17,6 +17,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Plural;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.MatterAnswers;
@@ -175,6 +176,15 @@ record RegisterTables(DraftContext draft, PeriodReportTemplate.Section section) 
                 .toArray(String[]::new));
       }
     }
+    long erased = entries.stream().filter(entry -> isErased(entry, question)).count();
+    if (erased > 0) {
+      draft.gap(
+          section, "“" + question.label() + "” has been erased, so the report gives no total.");
+      String sentence =
+          "The amounts in %s have been erased, so no total can be given."
+              .formatted(Plural.count(erased, "entry", "entries"));
+      return table.ifEmpty(sentence).note(sentence).list("", ReportTable.Layout.STANDARD);
+    }
     String[] totals =
         parts.stream().map(part -> isMoney(part) ? total(all, part) : "").toArray(String[]::new);
     String headline =
@@ -186,6 +196,11 @@ record RegisterTables(DraftContext draft, PeriodReportTemplate.Section section) 
       table.line(List.of(), totals);
     }
     return table.list(headline, ReportTable.Layout.TOTALLED);
+  }
+
+  private static boolean isErased(RegisterEntry entry, Field question) {
+    return entry.asApproved().latest(question.id()).map(Value::open).orElse(null)
+        instanceof Value.Erased;
   }
 
   private List<Map<String, Value>> approvedRows(RegisterEntry entry, Field question) {
