@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.assurance.audit.AuditReport;
 import org.candour.application.assurance.audit.AuditReportService;
+import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.LearningCommand;
@@ -37,6 +38,8 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.audit.Audit;
+import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.challenges.Challenge;
 import org.candour.engine.documents.DocumentVersion;
@@ -180,15 +183,7 @@ class AuditReportTest {
         .contains(
             "This report leaves out each organisation’s grades and promised improvements, because 1 organisation has yet to reply.");
     decide("sent-back");
-    done(
-        demo.casework
-            .returnRequests()
-            .change(
-                MK,
-                SECTION_11,
-                new ReturnChangeCommand.CloseReturn(
-                    REVIEW, "self-assessments", "mkcc", "No reply."),
-                NOW));
+    closeCouncilsReturn();
     done(save(MK, SECTION_11, "summary", "Most standards are met."));
     done(send(MK, SECTION_11));
     decide("agreed");
@@ -202,6 +197,72 @@ class AuditReportTest {
                 .approved("audit-report-document")
                 .map(DocumentVersion::number))
         .contains(2);
+  }
+
+  @Test
+  void an_erased_form_is_counted_as_returned_but_not_as_answers() {
+    closeCouncilsReturn();
+    assertThat(text(MK, SECTION_11)).contains("2 answered.").doesNotContain("erased");
+
+    erase(selfAssessments().form("tvp", AuditSubject.SELF));
+
+    assertThat(text(MK, SECTION_11))
+        .contains(
+            "2 of 3 self-assessments",
+            "Thames Valley Police|Returned, but since erased",
+            "These results leave out 1 form, because its answers have been erased.",
+            "We moderated 1 of the 1 self-assessment counted here, which changed 1 grade.",
+            "Integrated Care Board|4|4|0|0|",
+            "1 answered, 1 erased.")
+        .doesNotContain("2 answered", "|0|0|0|0|");
+    AuditView view = demo.casework.audits().view(MK, SECTION_11).orElseThrow();
+    assertThat(view.replies(view.audit().gradedQuestions().get(0)))
+        .map(reply -> reply.own().answer())
+        .containsOnlyOnce("Erased");
+  }
+
+  @Test
+  void grades_whose_moderation_was_erased_are_not_given_as_if_it_had_changed_nothing() {
+    closeCouncilsReturn();
+
+    erase(selfAssessments().moderation("icb"));
+
+    assertThat(text(MK, SECTION_11))
+        .contains(
+            "These results leave out the grades of 1 self-assessment, because its moderation has been erased.",
+            "Thames Valley Police|6|2|0|0|Total|6|2|0|0|",
+            "2 answered.")
+        .doesNotContain("changed no grades", "None was moderated");
+  }
+
+  @Test
+  void a_moderated_form_can_be_sent_again_only_once_it_has_been_erased() {
+    var again = new AuditCommand.AnswerAudit("icb", AuditSubject.SELF, List.of(), true, true);
+    assertRefused(demo.casework.audits().execute(MK, SECTION_11, again, NOW), "moderated");
+
+    erase(selfAssessments().form("icb", AuditSubject.SELF));
+
+    AuditView view = demo.casework.audits().view(MK, SECTION_11).orElseThrow();
+    assertThat(view.audit().moderation("icb")).isEmpty();
+    assertThat(view.canModerate(view.agency("icb").orElseThrow())).isFalse();
+    assertThat(view.canModerate(view.agency("tvp").orElseThrow())).isTrue();
+    done(demo.casework.audits().execute(MK, SECTION_11, again, NOW));
+    assertThat(text(MK, SECTION_11)).doesNotContain("erased");
+  }
+
+  private Audit selfAssessments() {
+    return demo.casework.audits().view(MK, SECTION_11).orElseThrow().audit();
+  }
+
+  private void erase(Optional<Audit.Form> form) {
+    demo.onCase(
+        MK, SECTION_11, erasure(form.orElseThrow().entry().sequence(), AuditFields.ANSWERS));
+  }
+
+  private void closeCouncilsReturn() {
+    var closing =
+        new ReturnChangeCommand.CloseReturn(REVIEW, "self-assessments", "mkcc", "No reply.");
+    done(demo.casework.returnRequests().change(MK, SECTION_11, closing, NOW));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.AgencyEvent;
@@ -38,6 +39,20 @@ public final class Audit {
   public record Form(JournalEntry entry, Map<String, AuditAnswer> answers) {
     public AuditAnswer to(AuditQuestion question) {
       return answers.getOrDefault(question.id(), AuditAnswer.BLANK);
+    }
+
+    /** Like {@link #to}, but says if the answer has been erased. It must not fill in a form. */
+    public AuditAnswer shown(AuditQuestion question) {
+      // A moderation only ever answered the graded questions.
+      boolean answered =
+          entry.event() instanceof AuditEvent.AuditFormSent
+              || question.kind() == AuditQuestion.Kind.GRADED;
+      return isErased() && answered ? AuditAnswer.ERASED : to(question);
+    }
+
+    public boolean isErased() {
+      return entry.event().answers().getOrDefault(AuditFields.ANSWERS, new Value.Nil()).open()
+          instanceof Value.Erased;
     }
 
     /** Whether the agency holds no information on any question. */
@@ -158,11 +173,13 @@ public final class Audit {
     return topics().stream().filter(subject -> form(agency, subject.id()).isEmpty()).toList();
   }
 
-  /** Returns the moderation of an organisation's latest form. */
+  /** Returns the moderation of an organisation's latest form, unless that form has been erased. */
   public Optional<Form> moderation(String agency) {
-    long formSent = form(agency, AuditSubject.SELF).map(form -> form.entry().sequence()).orElse(0L);
+    Optional<Form> latest = form(agency, AuditSubject.SELF);
+    long formSent = latest.map(form -> form.entry().sequence()).orElse(0L);
     return Optional.ofNullable(moderations.get(agency))
-        .filter(moderation -> moderation.entry().sequence() > formSent);
+        .filter(moderation -> moderation.entry().sequence() > formSent)
+        .filter(moderation -> latest.filter(Form::isErased).isEmpty());
   }
 
   public List<UrgentConcern> concerns() {

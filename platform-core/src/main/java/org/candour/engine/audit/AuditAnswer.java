@@ -3,6 +3,7 @@ package org.candour.engine.audit;
 import java.math.BigDecimal;
 import java.util.Optional;
 import org.candour.domain.criteria.NumberInput;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.AuditQuestion;
 
 /**
@@ -17,6 +18,9 @@ public record AuditAnswer(String answer, String evidence, String improvement) {
   public static final String NO_INFORMATION = "No information available";
 
   public static final AuditAnswer BLANK = new AuditAnswer("", "", "");
+
+  /** What is shown in place of an answer that has been erased. */
+  static final AuditAnswer ERASED = new AuditAnswer(new Value.Erased().displayText(), "", "");
 
   public AuditAnswer {
     answer =

@@ -46,6 +46,14 @@ public record AuditFormView(
     return answers.getOrDefault(question.id(), AuditAnswer.BLANK);
   }
 
+  /** Like {@link #to}, but says if the form that was sent has been erased. */
+  public AuditAnswer shown(AuditQuestion question) {
+    return sent()
+        .filter(form -> form.isErased() && !draft)
+        .map(form -> form.shown(question))
+        .orElseGet(() -> to(question));
+  }
+
   public AuditAnswer moderatedAnswer(AuditQuestion question) {
     return moderation().map(moderation -> moderation.to(question)).orElse(AuditAnswer.BLANK);
   }

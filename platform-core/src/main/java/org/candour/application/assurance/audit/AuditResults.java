@@ -29,6 +29,7 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
   String purpose() {
     int asked = view.agencies().size();
     int subjects = audit().subjects().size();
+    int standards = audit().gradedQuestions().size();
     return audit().rules().hasSubjects()
         ? "We asked "
             + asked
@@ -38,9 +39,8 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
             + (subjects == 1 ? " person." : " people.")
         : "We asked "
             + Plural.count(asked, "organisation")
-            + " for a self-assessment against "
-            + Plural.count(audit().gradedQuestions().size(), "standard")
-            + ".";
+            + " for a self-assessment"
+            + (standards == 0 ? "." : " against " + Plural.count(standards, "standard") + ".");
   }
 
   Passage.KeyFigures.Figure returned() {
@@ -78,6 +78,9 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
     if (received(agency) == 0) {
       return "Not returned";
     }
+    if (erasedForms(agency) > 0) {
+      return "Returned, but since erased";
+    }
     return audit().moderation(agency.id()).isPresent() ? "Returned and moderated" : "Returned";
   }
 
@@ -85,10 +88,10 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
     if (received() == 0) {
       return List.of();
     }
-    List<Passage> passages = new ArrayList<>();
+    List<Passage> passages = new ArrayList<>(erasures());
     if (audit().rules().hasSubjects()) {
       audit().gradedQuestions().forEach(question -> passages.addAll(bySubject(question)));
-    } else if (!audit().gradedQuestions().isEmpty()) {
+    } else if (!audit().gradedQuestions().isEmpty() && !graded().isEmpty()) {
       passages.addAll(byStandard());
     }
     for (AuditQuestion question : audit().questions()) {
@@ -99,6 +102,53 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
       }
     }
     return passages;
+  }
+
+  /** Says what the results leave out because it has been erased. */
+  private List<Passage> erasures() {
+    long forms = view.agencies().stream().mapToLong(this::erasedForms).sum();
+    long moderations = view.agencies().stream().filter(this::hasErasedModeration).count();
+    List<Passage> sentences = new ArrayList<>();
+    if (forms > 0) {
+      sentences.add(
+          new Passage.Words(
+              "These results leave out %s, because %s answers have been erased."
+                  .formatted(Plural.count(forms, "form"), Plural.choose(forms, "its", "their"))));
+    }
+    if (moderations > 0) {
+      sentences.add(
+          new Passage.Words(
+              "These results leave out the grades of %s, because %s moderation has been erased."
+                  .formatted(
+                      Plural.count(moderations, "self-assessment"),
+                      Plural.choose(moderations, "its", "their"))));
+    }
+    return sentences;
+  }
+
+  private long erasedForms(AuditView.Party agency) {
+    return audit().topics().stream()
+        .flatMap(topic -> audit().form(agency.id(), topic.id()).stream())
+        .filter(Audit.Form::isErased)
+        .count();
+  }
+
+  private boolean hasErasedModeration(AuditView.Party agency) {
+    return audit().moderation(agency.id()).filter(Audit.Form::isErased).isPresent();
+  }
+
+  /** Returns the organisations whose self-assessments have grades that can be counted. */
+  private List<AuditView.Party> graded() {
+    return view.agencies().stream()
+        .filter(agency -> received(agency) > erasedForms(agency) && !hasErasedModeration(agency))
+        .toList();
+  }
+
+  private List<AuditView.Reply> gradesFor(AuditQuestion standard) {
+    Set<AuditView.Party> graded = Set.copyOf(graded());
+    return view.replies(standard).stream()
+        .filter(reply -> graded.contains(reply.agency()))
+        .toList();
   }
 
   private List<Passage> bySubject(AuditQuestion question) {
@@ -117,7 +167,7 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
   private List<Passage> byStandard() {
     List<AuditView.Reply> replies =
         audit().gradedQuestions().stream()
-            .flatMap(question -> view.replies(question).stream())
+            .flatMap(question -> gradesFor(question).stream())
             .toList();
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Heading("Grades across all standards"));
@@ -126,13 +176,14 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
             "Each organisation has one grade for each standard. " + moderation(replies)));
     passages.add(bars("Grades across all standards", replies));
     passages.add(new Passage.Heading("Grades for each standard"));
-    passages.add(table("Standard", audit().gradedQuestions(), AuditQuestion::text, view::replies));
+    passages.add(
+        table("Standard", audit().gradedQuestions(), AuditQuestion::text, this::gradesFor));
     if (!awaitsForms()) {
       passages.add(new Passage.Heading("Grades for each organisation"));
       passages.add(
           table(
               "Organisation",
-              view.agencies().stream().filter(agency -> received(agency) > 0).toList(),
+              graded(),
               AuditView.Party::name,
               agency -> replies.stream().filter(reply -> reply.agency().equals(agency)).toList()));
       passages.addAll(promises());
@@ -149,21 +200,22 @@ record AuditResults(AuditView view, Journal journal, boolean statesOmissions) {
   /** Says whose grades were moderated, because the rest are self-awarded. */
   private String moderation(List<AuditView.Reply> replies) {
     long moderated =
-        view.agencies().stream()
-            .filter(agency -> received(agency) > 0 && audit().moderation(agency.id()).isPresent())
-            .count();
+        graded().stream().filter(agency -> audit().moderation(agency.id()).isPresent()).count();
+    int counted = graded().size();
     if (moderated == 0) {
-      return "These are the organisations’ own grades. None was moderated.";
+      return "These are the organisations’ own grades."
+          + (counted == received() ? " None was moderated." : "");
     }
     long changed =
         replies.stream().filter(reply -> !reply.grade().equals(reply.own().answer())).count();
     return "We moderated "
         + moderated
         + " of the "
-        + Plural.count(received(), "self-assessment")
-        + " returned, which changed "
+        + Plural.count(counted, "self-assessment")
+        + (counted == received() ? " returned" : " counted here")
+        + ", which changed "
         + (changed == 0 ? "no grades" : Plural.count(changed, "grade"))
-        + (moderated < received() ? ". The others keep their own grades." : ".");
+        + (moderated < counted ? ". The others keep their own grades." : ".");
   }
 
   private List<Passage> promises() {

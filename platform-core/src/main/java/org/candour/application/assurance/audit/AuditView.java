@@ -49,8 +49,13 @@ public record AuditView(
    */
   public record Party(String id, String name, boolean owes, boolean own) {}
 
-  /** One agency's answer to a question about one subject, with the moderation of it if any. */
-  public record Reply(Party agency, AuditSubject subject, AuditAnswer own, AuditAnswer moderated) {
+  /**
+   * One agency's answer to a question about one subject, with the moderation of it if any.
+   *
+   * @param erased whether the agency's form has been erased
+   */
+  public record Reply(
+      Party agency, AuditSubject subject, AuditAnswer own, AuditAnswer moderated, boolean erased) {
     /** The moderated grade, or else the agency's own. */
     String grade() {
       return moderated.answer().isEmpty() ? own.answer() : moderated.answer();
@@ -127,7 +132,7 @@ public record AuditView(
     return lead
         && !agency.own()
         && !audit.gradedQuestions().isEmpty()
-        && audit.form(agency.id(), AuditSubject.SELF).isPresent();
+        && audit.form(agency.id(), AuditSubject.SELF).filter(form -> !form.isErased()).isPresent();
   }
 
   /** Returns the answers that have been sent to a question, by subject and then by agency. */
@@ -143,11 +148,12 @@ public record AuditView(
                         new Reply(
                             agency,
                             subject,
-                            form.to(question),
+                            form.shown(question),
                             audit
                                 .moderation(agency.id())
-                                .map(moderation -> moderation.to(question))
-                                .orElse(AuditAnswer.BLANK))));
+                                .map(moderation -> moderation.shown(question))
+                                .orElse(AuditAnswer.BLANK),
+                            form.isErased())));
       }
     }
     return replies;
@@ -192,10 +198,12 @@ public record AuditView(
   public String describe(AuditQuestion question) {
     List<Reply> replies = replies(question);
     long none = replies.stream().filter(reply -> reply.own().hasNoInformation()).count();
+    long erased = replies.stream().filter(Reply::erased).count();
     String answered =
-        (replies.size() - none)
+        (replies.size() - none - erased)
             + " answered"
-            + (none == 0 ? "." : ", " + none + " with no information.");
+            + (none == 0 ? "" : ", " + none + " with no information")
+            + (erased == 0 ? "." : ", " + erased + " erased.");
     List<BigDecimal> numbers =
         replies.stream().flatMap(reply -> reply.own().number().stream()).sorted().toList();
     if (question.kind() != AuditQuestion.Kind.NUMERIC || numbers.isEmpty()) {

@@ -72,12 +72,13 @@ record AuditWorkbook(AuditView view) implements SpreadsheetWriter.Content {
             form.<Object>map(sent -> sent.entry().metadata().happened().day())
                 .orElse("Not received"));
         for (AuditQuestion question : view.audit().questions()) {
-          cells.add(cell(question, form.map(sent -> sent.to(question)).orElse(AuditAnswer.BLANK)));
+          cells.add(
+              cell(question, form.map(sent -> sent.shown(question)).orElse(AuditAnswer.BLANK)));
           if (isModerated(question)) {
             cells.add(
                 view.audit()
                     .moderation(agency.id())
-                    .map(moderation -> moderation.to(question).answer())
+                    .map(moderation -> moderation.shown(question).answer())
                     .orElse(""));
           }
         }

@@ -138,8 +138,10 @@ public record AuditFormPage(
               question.id(),
               question.text(),
               question.kind().name(),
-              view.to(question),
-              view.moderatedAnswer(question),
+              view.shown(question),
+              view.moderation()
+                  .map(moderation -> moderation.shown(question))
+                  .orElse(AuditAnswer.BLANK),
               view.lastTime().map(last -> lastTime(last, question)).orElse("")));
     }
     return lines;
@@ -154,9 +156,9 @@ public record AuditFormPage(
     AuditQuestion earlier = asked.get();
     List<String> sentences = new ArrayList<>();
     if (earlier.kind() != AuditQuestion.Kind.OPEN) {
-      sentences.add("Last time: " + last.own().to(earlier).answer() + ".");
+      sentences.add("Last time: " + last.own().shown(earlier).answer() + ".");
       last.moderated()
-          .map(moderation -> moderation.to(earlier).answer())
+          .map(moderation -> moderation.shown(earlier).answer())
           .filter(grade -> !grade.isEmpty())
           .ifPresent(grade -> sentences.add("Moderated: " + grade + "."));
     }

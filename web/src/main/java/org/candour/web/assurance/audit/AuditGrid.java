@@ -149,6 +149,9 @@ public record AuditGrid(
   }
 
   private static String describe(Audit.Form form, Optional<AuditQuestion> grade) {
+    if (form.isErased()) {
+      return "Erased";
+    }
     if (form.isNil()) {
       return "Nil return";
     }
@@ -178,8 +181,8 @@ public record AuditGrid(
     Optional<Audit.Form> moderation = view.audit().moderation(agency.id());
     List<Cell> cells = new ArrayList<>();
     for (AuditQuestion question : view.audit().gradedQuestions()) {
-      String own = form.map(sent -> sent.to(question).answer()).orElse("");
-      String moderated = moderation.map(done -> done.to(question).answer()).orElse("");
+      String own = form.map(sent -> sent.shown(question).answer()).orElse("");
+      String moderated = moderation.map(done -> done.shown(question).answer()).orElse("");
       cells.add(new Cell("", own, "", moderated, false, false));
     }
     String received = moderation.isPresent() ? "Moderated" : "Received";

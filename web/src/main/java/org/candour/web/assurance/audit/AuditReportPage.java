@@ -133,7 +133,10 @@ public record AuditReportPage(CaseHeader head, AuditReport report, SectionEditor
                 question.kind() == AuditQuestion.Kind.OPEN
                     ? reply.own().answer()
                     : reply.own().evidence());
-        if (!text.isEmpty() && !reply.own().hasNoInformation() && sources.size() < MAX_SOURCES) {
+        if (!text.isEmpty()
+            && !reply.erased()
+            && !reply.own().hasNoInformation()
+            && sources.size() < MAX_SOURCES) {
           sources.add(
               new SectionEditor.Source(
                   String.join("-", reply.agency().id(), reply.subject().id(), question.id()),
